@@ -1632,6 +1632,85 @@ create policy body on body to plenum_app using ((id = plenum_body()));
 create policy owner on body to current_user using (true) with check (true);
 grant select, update on body to plenum_app;
 
+create table capital_line (
+  body_id uuid not null,
+  id uuid not null,
+  plan_id uuid not null,
+  project_id uuid not null,
+  source text not null,
+  kind text not null,
+  programme text,
+  assigned numeric not null default 0,
+  added numeric not null default 0,
+  adjusted numeric not null default 0,
+  accepted numeric not null default 0,
+  paid numeric not null default 0,
+  advance numeric not null default 0,
+  reported_month integer,
+  UNIQUE NULLS NOT DISTINCT (body_id, plan_id, project_id, source, kind, programme),
+  PRIMARY KEY (body_id, id),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, plan_id) REFERENCES capital_plan(body_id, id) ON DELETE CASCADE,
+  FOREIGN KEY (body_id, project_id) REFERENCES project(body_id, id),
+  CHECK ((((assigned + added) + adjusted) >= (0)::numeric)),
+  CHECK (((reported_month >= 1) AND (reported_month <= 13))),
+  CHECK ((added >= (0)::numeric)),
+  CHECK ((assigned >= (0)::numeric)),
+  CHECK ((kind = ANY (ARRAY['current'::text, 'carried_over'::text, 'other'::text])))
+);
+CREATE INDEX capital_line_project ON public.capital_line USING btree (body_id, project_id);
+alter table capital_line enable row level security;
+alter table capital_line force row level security;
+create policy body on capital_line to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on capital_line to current_user using (true) with check (true);
+grant delete, insert, select, update on capital_line to plenum_app;
+
+create table capital_plan (
+  body_id uuid not null,
+  id uuid not null,
+  kind text not null,
+  first_year integer not null,
+  last_year integer not null,
+  version integer not null default 1,
+  illustrative boolean not null default false,
+  created_by uuid,
+  created_at timestamp with time zone not null,
+  UNIQUE (body_id, kind, first_year),
+  PRIMARY KEY (body_id, id),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, created_by) REFERENCES person(body_id, id),
+  CHECK (
+CASE kind
+    WHEN 'yearly'::text THEN (last_year = first_year)
+    ELSE (last_year > first_year)
+END),
+  CHECK ((kind = ANY (ARRAY['medium_term'::text, 'yearly'::text])))
+);
+CREATE INDEX capital_plan_created_by ON public.capital_plan USING btree (body_id, created_by);
+alter table capital_plan enable row level security;
+alter table capital_plan force row level security;
+create policy body on capital_plan to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on capital_plan to current_user using (true) with check (true);
+grant delete, insert, select, update on capital_plan to plenum_app;
+
+create table capital_plan_source (
+  body_id uuid not null,
+  plan_id uuid not null,
+  source text not null,
+  assigned numeric not null,
+  added numeric not null,
+  PRIMARY KEY (body_id, plan_id, source),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, plan_id) REFERENCES capital_plan(body_id, id) ON DELETE CASCADE,
+  CHECK ((added >= (0)::numeric)),
+  CHECK ((assigned >= (0)::numeric))
+);
+alter table capital_plan_source enable row level security;
+alter table capital_plan_source force row level security;
+create policy body on capital_plan_source to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on capital_plan_source to current_user using (true) with check (true);
+grant delete, insert, select, update on capital_plan_source to plenum_app;
+
 create table cascade_duty (
   body_id uuid not null,
   id uuid not null,
@@ -3566,6 +3645,9 @@ create table project (
   revision integer not null default 1,
   created_by uuid,
   created_at timestamp with time zone not null,
+  sector text,
+  field_class text,
+  decided_on date,
   UNIQUE (body_id, code),
   PRIMARY KEY (body_id, id),
   FOREIGN KEY (body_id) REFERENCES body(id),

@@ -70,6 +70,10 @@ export const RIGHTS = {
   'projects.read': everybody,
   'projects.manage': { administrator: 'all', office: 'all' },
   'projects.report': { administrator: 'all', office: 'all', reporter: 'units' },
+  /** Capital plans and disbursement; each person sees the lines of the projects that they may see. */
+  'investment.read': everybody,
+  'investment.manage': { administrator: 'all', office: 'all' },
+  'investment.report': { administrator: 'all', office: 'all', reporter: 'units' },
   'programme.read': everybody,
   'programme.manage': { administrator: 'all', office: 'all' },
   'programme.report': { administrator: 'all', office: 'all', reporter: 'units' },

@@ -18,6 +18,9 @@ export type Database = {
   band_scheme: BandSchemeTable;
   baseline: BaselineTable;
   body: BodyTable;
+  capital_line: CapitalLineTable;
+  capital_plan: CapitalPlanTable;
+  capital_plan_source: CapitalPlanSourceTable;
   cascade_duty: CascadeDutyTable;
   cascade_review: CascadeReviewTable;
   cascade_submission: CascadeSubmissionTable;
@@ -356,6 +359,43 @@ type BodyTable = {
   settings: Generated<unknown>;
   created_at: Generated<string>;
   approvals: Generated<string>;
+};
+
+type CapitalLineTable = {
+  body_id: string;
+  id: string;
+  plan_id: string;
+  project_id: string;
+  source: string;
+  kind: string;
+  programme: string | null;
+  assigned: Generated<string>;
+  added: Generated<string>;
+  adjusted: Generated<string>;
+  accepted: Generated<string>;
+  paid: Generated<string>;
+  advance: Generated<string>;
+  reported_month: number | null;
+};
+
+type CapitalPlanTable = {
+  body_id: string;
+  id: string;
+  kind: string;
+  first_year: number;
+  last_year: number;
+  version: Generated<number>;
+  illustrative: Generated<boolean>;
+  created_by: string | null;
+  created_at: string;
+};
+
+type CapitalPlanSourceTable = {
+  body_id: string;
+  plan_id: string;
+  source: string;
+  assigned: string;
+  added: string;
 };
 
 type CascadeDutyTable = {
@@ -1308,6 +1348,9 @@ type ProjectTable = {
   revision: Generated<number>;
   created_by: string | null;
   created_at: string;
+  sector: string | null;
+  field_class: string | null;
+  decided_on: string | null;
 };
 
 type ProjectChangeTable = {

@@ -15,6 +15,65 @@ export const projectFields = {
     },
     isInWorkbook: true,
   },
+  sector: {
+    type: 'choice',
+    column: 'sector',
+    label: { vi: 'Ngành, lĩnh vực', en: 'Sector' },
+    // Law 58/2024/QH15, art. 7.
+    options: {
+      defence: { vi: 'Quốc phòng', en: 'Defence' },
+      security: { vi: 'An ninh và trật tự, an toàn xã hội', en: 'Security and public order' },
+      education: { vi: 'Giáo dục, đào tạo và giáo dục nghề nghiệp', en: 'Education and training' },
+      science: { vi: 'Khoa học, công nghệ', en: 'Science and technology' },
+      health: { vi: 'Y tế, dân số và gia đình', en: 'Health, population and family' },
+      culture: { vi: 'Văn hóa, thông tin', en: 'Culture and information' },
+      broadcasting: { vi: 'Phát thanh, truyền hình, thông tấn', en: 'Broadcasting and news' },
+      sport: { vi: 'Thể dục, thể thao', en: 'Sport' },
+      environment: { vi: 'Bảo vệ môi trường', en: 'Environment' },
+      economy: { vi: 'Các hoạt động kinh tế', en: 'Economic activities' },
+      administration: {
+        vi: 'Hoạt động của cơ quan nhà nước, Đảng, đoàn thể',
+        en: 'State, Party and mass organisations',
+      },
+      social: { vi: 'Xã hội', en: 'Social affairs' },
+      other: { vi: 'Nhiệm vụ, chương trình, dự án khác', en: 'Other' },
+    },
+    isInWorkbook: true,
+  },
+  fieldClass: {
+    type: 'choice',
+    column: 'field_class',
+    label: { vi: 'Loại công trình để phân nhóm', en: 'Field that decides the group' },
+    options: {
+      major_infrastructure: {
+        vi: 'Cầu, cảng, sân bay, đường sắt, quốc lộ; điện, khai khoáng, luyện kim; nhà ở',
+        en: 'Bridges, ports, airports, railways, national roads; power, mining, metallurgy; housing',
+      },
+      infrastructure: {
+        vi: 'Giao thông khác; thủy lợi, cấp thoát nước, hạ tầng kỹ thuật; viễn thông',
+        en: 'Other transport; irrigation, water, technical works; telecommunications',
+      },
+      agriculture: {
+        vi: 'Nông, lâm, thủy sản; khu đô thị mới; công nghiệp khác',
+        en: 'Farming, forestry, fisheries; new towns; other industry',
+      },
+      civil: {
+        vi: 'Y tế, văn hóa, giáo dục, khoa học; du lịch, thể thao; dân dụng; quốc phòng',
+        en: 'Health, culture, education, science; tourism, sport; civil buildings; defence',
+      },
+      always_a: {
+        vi: 'Hạ tầng khu công nghiệp; sản xuất chất độc hại, chất nổ',
+        en: 'Industrial park infrastructure; toxic or explosive production',
+      },
+    },
+    isInWorkbook: true,
+  },
+  decidedOn: {
+    type: 'day',
+    column: 'decided_on',
+    label: { vi: 'Ngày quyết định chủ trương', en: 'Day of the policy decision' },
+    isInWorkbook: true,
+  },
   investor: {
     type: 'text',
     column: 'investor',

@@ -17,6 +17,7 @@ import { WorkbookMenu } from '../../components/workbook-menu.tsx';
 import { useWords } from '../../i18n.ts';
 import { useMay } from '../../session.ts';
 import { useRead, useWrite } from '../../use-endpoint.ts';
+import { InvestmentTabs } from '../investment/investment-tabs.tsx';
 import { ProjectCounts } from './project-counts.tsx';
 import { ProjectFilters } from './project-filters.tsx';
 import { ProjectForm } from './project-form.tsx';
@@ -61,6 +62,7 @@ export function ProjectsPage() {
           </>
         }
       />
+      <InvestmentTabs />
       <ProjectFilters />
       <Await
         query={query}

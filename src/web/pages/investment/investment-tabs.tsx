@@ -1,0 +1,8 @@
+import { PageTabs } from '../../components/page-tabs.tsx';
+import { useWords } from '../../i18n.ts';
+import { words } from './words.ts';
+
+export function InvestmentTabs() {
+  const t = useWords(words);
+  return <PageTabs label={t('pages')} tabs={[{ to: '/projects', text: t('projects') }]} />;
+}
