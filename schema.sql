@@ -1647,6 +1647,8 @@ create table capital_line (
   paid numeric not null default 0,
   advance numeric not null default 0,
   reported_month integer,
+  priority text,
+  payable_until date,
   UNIQUE NULLS NOT DISTINCT (body_id, plan_id, project_id, source, kind, programme),
   PRIMARY KEY (body_id, id),
   FOREIGN KEY (body_id) REFERENCES body(id),
@@ -1664,6 +1666,35 @@ alter table capital_line force row level security;
 create policy body on capital_line to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
 create policy owner on capital_line to current_user using (true) with check (true);
 grant delete, insert, select, update on capital_line to plenum_app;
+
+create table capital_line_change (
+  body_id uuid not null,
+  plan_id uuid not null,
+  version integer not null,
+  line_id uuid not null,
+  project_id uuid not null,
+  source text not null,
+  kind text not null,
+  programme text,
+  old_assigned numeric,
+  old_added numeric,
+  old_adjusted numeric,
+  old_priority text,
+  assigned numeric,
+  added numeric,
+  adjusted numeric,
+  priority text,
+  PRIMARY KEY (body_id, plan_id, version, line_id),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, plan_id, version) REFERENCES capital_plan_version(body_id, plan_id, version) ON DELETE CASCADE,
+  FOREIGN KEY (body_id, project_id) REFERENCES project(body_id, id)
+);
+CREATE INDEX capital_line_change_project ON public.capital_line_change USING btree (body_id, project_id);
+alter table capital_line_change enable row level security;
+alter table capital_line_change force row level security;
+create policy body on capital_line_change to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on capital_line_change to current_user using (true) with check (true);
+grant delete, insert, select, update on capital_line_change to plenum_app;
 
 create table capital_plan (
   body_id uuid not null,
@@ -1710,6 +1741,32 @@ alter table capital_plan_source force row level security;
 create policy body on capital_plan_source to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
 create policy owner on capital_plan_source to current_user using (true) with check (true);
 grant delete, insert, select, update on capital_plan_source to plenum_app;
+
+create table capital_plan_version (
+  body_id uuid not null,
+  plan_id uuid not null,
+  version integer not null,
+  kind text not null,
+  reason text,
+  document_id uuid,
+  totals jsonb,
+  changed_lines integer not null default 0,
+  made_by uuid,
+  made_at timestamp with time zone not null,
+  PRIMARY KEY (body_id, plan_id, version),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, document_id) REFERENCES document(body_id, id),
+  FOREIGN KEY (body_id, made_by) REFERENCES person(body_id, id),
+  FOREIGN KEY (body_id, plan_id) REFERENCES capital_plan(body_id, id) ON DELETE CASCADE,
+  CHECK ((kind = ANY (ARRAY['created'::text, 'totals'::text, 'lines'::text, 'transfer'::text, 'carry_over'::text])))
+);
+CREATE INDEX capital_plan_version_document ON public.capital_plan_version USING btree (body_id, document_id);
+CREATE INDEX capital_plan_version_made_by ON public.capital_plan_version USING btree (body_id, made_by);
+alter table capital_plan_version enable row level security;
+alter table capital_plan_version force row level security;
+create policy body on capital_plan_version to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on capital_plan_version to current_user using (true) with check (true);
+grant delete, insert, select, update on capital_plan_version to plenum_app;
 
 create table cascade_duty (
   body_id uuid not null,

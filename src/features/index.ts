@@ -3,6 +3,7 @@
 import { announcements } from './announcements/index.ts';
 import { assessments } from './assessments/index.ts';
 import { audit } from './audit/index.ts';
+import { capitalPlans } from './capital-plans/index.ts';
 import { cascade } from './cascade/index.ts';
 import { catalogue } from './catalogue/index.ts';
 import { conferencePapers } from './conference-papers/index.ts';
@@ -58,6 +59,7 @@ export const slices: Slice[] = [
   readings,
   yearPapers,
   projects,
+  capitalPlans,
   programme,
   tasks,
   participants,

@@ -12,6 +12,7 @@ import * as announcements from './announcements/records.ts';
 import * as approvals from './approvals/records.ts';
 import * as assessments from './assessments/records.ts';
 import * as audit from './audit/records.ts';
+import * as capitalPlans from './capital-plans/records.ts';
 import * as cascade from './cascade/records.ts';
 import * as catalogue from './catalogue/records.ts';
 import * as conferencePapers from './conference-papers/records.ts';
@@ -47,6 +48,7 @@ const SLICES = [
   documents,
   tasks,
   projects,
+  capitalPlans,
   conferences,
   announcements,
   people,

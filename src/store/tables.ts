@@ -19,8 +19,10 @@ export type Database = {
   baseline: BaselineTable;
   body: BodyTable;
   capital_line: CapitalLineTable;
+  capital_line_change: CapitalLineChangeTable;
   capital_plan: CapitalPlanTable;
   capital_plan_source: CapitalPlanSourceTable;
+  capital_plan_version: CapitalPlanVersionTable;
   cascade_duty: CascadeDutyTable;
   cascade_review: CascadeReviewTable;
   cascade_submission: CascadeSubmissionTable;
@@ -376,6 +378,27 @@ type CapitalLineTable = {
   paid: Generated<string>;
   advance: Generated<string>;
   reported_month: number | null;
+  priority: string | null;
+  payable_until: string | null;
+};
+
+type CapitalLineChangeTable = {
+  body_id: string;
+  plan_id: string;
+  version: number;
+  line_id: string;
+  project_id: string;
+  source: string;
+  kind: string;
+  programme: string | null;
+  old_assigned: string | null;
+  old_added: string | null;
+  old_adjusted: string | null;
+  old_priority: string | null;
+  assigned: string | null;
+  added: string | null;
+  adjusted: string | null;
+  priority: string | null;
 };
 
 type CapitalPlanTable = {
@@ -396,6 +419,19 @@ type CapitalPlanSourceTable = {
   source: string;
   assigned: string;
   added: string;
+};
+
+type CapitalPlanVersionTable = {
+  body_id: string;
+  plan_id: string;
+  version: number;
+  kind: string;
+  reason: string | null;
+  document_id: string | null;
+  totals: unknown;
+  changed_lines: Generated<number>;
+  made_by: string | null;
+  made_at: string;
 };
 
 type CascadeDutyTable = {
