@@ -3218,6 +3218,35 @@ create policy body on notice_mail to plenum_app using ((body_id = ( SELECT plenu
 create policy owner on notice_mail to current_user using (true) with check (true);
 grant delete, insert, select, update on notice_mail to plenum_app;
 
+create table obstacle (
+  body_id uuid not null,
+  id uuid not null,
+  project_id uuid not null,
+  cause text not null,
+  text text not null,
+  since_on date not null,
+  task_id uuid,
+  closed_on date,
+  closing_note text,
+  illustrative boolean not null default false,
+  raised_by uuid,
+  raised_at timestamp with time zone not null,
+  UNIQUE (body_id, task_id),
+  PRIMARY KEY (body_id, id),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, project_id) REFERENCES project(body_id, id) ON DELETE CASCADE,
+  FOREIGN KEY (body_id, raised_by) REFERENCES person(body_id, id),
+  FOREIGN KEY (body_id, task_id) REFERENCES task(body_id, id),
+  CHECK (((closed_on IS NULL) = (closing_note IS NULL)))
+);
+CREATE INDEX obstacle_project ON public.obstacle USING btree (body_id, project_id);
+CREATE INDEX obstacle_raised_by ON public.obstacle USING btree (body_id, raised_by);
+alter table obstacle enable row level security;
+alter table obstacle force row level security;
+create policy body on obstacle to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on obstacle to current_user using (true) with check (true);
+grant delete, insert, select, update on obstacle to plenum_app;
+
 create table office_template (
   body_id uuid not null,
   profile text not null,

@@ -19,6 +19,7 @@ import { indicators } from './indicators/index.ts';
 import { insights } from './insights/index.ts';
 import { minutes } from './minutes/index.ts';
 import { notices } from './notices/index.ts';
+import { obstacles } from './obstacles/index.ts';
 import { participants } from './participants/index.ts';
 import { people } from './people/index.ts';
 import { plans } from './plans/index.ts';
@@ -62,6 +63,7 @@ export const slices: Slice[] = [
   capitalPlans,
   programme,
   tasks,
+  obstacles,
   participants,
   conferencePapers,
   polls,

@@ -26,6 +26,7 @@ import * as indicators from './indicators/records.ts';
 import * as insights from './insights/records.ts';
 import * as minutes from './minutes/records.ts';
 import * as notices from './notices/records.ts';
+import * as obstacles from './obstacles/records.ts';
 import * as participants from './participants/records.ts';
 import * as people from './people/records.ts';
 import * as plans from './plans/records.ts';
@@ -63,6 +64,7 @@ const SLICES = [
   inbox,
   insights,
   notices,
+  obstacles,
   plans,
   programme,
   readings,

@@ -77,6 +77,7 @@ export type Database = {
   motion: MotionTable;
   notice: NoticeTable;
   notice_mail: NoticeMailTable;
+  obstacle: ObstacleTable;
   office_template: OfficeTemplateTable;
   opinion: OpinionTable;
   org_unit: OrgUnitTable;
@@ -1137,6 +1138,21 @@ type NoticeMailTable = {
   digest_on: string | null;
   urgent_on: string | null;
   urgent_count: Generated<number>;
+};
+
+type ObstacleTable = {
+  body_id: string;
+  id: string;
+  project_id: string;
+  cause: string;
+  text: string;
+  since_on: string;
+  task_id: string | null;
+  closed_on: string | null;
+  closing_note: string | null;
+  illustrative: Generated<boolean>;
+  raised_by: string | null;
+  raised_at: string;
 };
 
 type OfficeTemplateTable = {

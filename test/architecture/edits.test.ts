@@ -15,6 +15,7 @@ import { contract as tasks } from '../../src/features/tasks/contract.ts';
 import { hasLabel } from '../../src/kernel/field-labels.ts';
 import { newId } from '../../src/kernel/ids.ts';
 import { openTestApp, type World } from '../harness/index.ts';
+import { STEERING_FORMS } from './steering-forms.ts';
 
 /** Saves that need no protection, each with its reason. */
 const EXEMPT: Record<string, string> = {
@@ -259,6 +260,7 @@ const FORMS: Record<string, (world: World) => Promise<Form>> = {
       beside: { basis: 'Nghị quyết' },
     };
   },
+  ...STEERING_FORMS,
   'tasks.updateTask': async (world) => {
     const opened = { title: 'Rà soát', leadUnitId: world.unit.STC, product: 'Báo cáo' };
     const { body } = await world.call('nga', tasks.createTask, opened);

@@ -6,12 +6,14 @@ import { contract as forms } from '../../src/features/forms/contract.ts';
 import { contract as grading } from '../../src/features/grading/contract.ts';
 import { slices } from '../../src/features/index.ts';
 import { contract as indicators } from '../../src/features/indicators/contract.ts';
+import { contract as obstacles } from '../../src/features/obstacles/contract.ts';
 import { contract as programme } from '../../src/features/programme/contract.ts';
 import { contract as projects } from '../../src/features/projects/contract.ts';
 import { contract as submissions } from '../../src/features/submissions/contract.ts';
 import { contract as tasks } from '../../src/features/tasks/contract.ts';
 import { RIGHTS, ROLES } from '../../src/kernel/rights.ts';
 import { openTestApp, type PersonName, type UnitCode, type World } from '../harness/index.ts';
+import { OBSTACLE, raiseObstacle } from '../harness/obstacle.ts';
 
 const { newWorld } = await openTestApp();
 
@@ -125,6 +127,16 @@ const ATTEMPTS: Record<string, (world: World, who: PersonName, unit: UnitCode) =
       actualOn: '2021-03-02',
     };
     return (await world.call(who, projects.reportMilestone, reached)).status === 200;
+  },
+  'obstacles.raiseObstacle': async (world, who, unit) =>
+    (await raiseObstacle(world, who, unit)).status === 200,
+  'obstacles.updateObstacle': async (world, who, unit) => {
+    const { body } = await raiseObstacle(world, 'nga', unit);
+    return (await world.call(who, obstacles.updateObstacle, { ...OBSTACLE, id: body.id })).status === 200;
+  },
+  'obstacles.resolveObstacle': async (world, who, unit) => {
+    const { body } = await raiseObstacle(world, 'nga', unit);
+    return (await world.call(who, obstacles.resolveObstacle, { id: body.id, note: 'Xong' })).status === 200;
   },
   'tasks.createTask': async (world, who, unit) => {
     const { id: parentId } = await assignTo(world, unit);

@@ -21,6 +21,7 @@ export const records = {
       '/api/notices',
       '/api/gradings',
       '/api/decisions',
+      '/api/obstacles',
     ],
     hasReaders: true,
     isApartFromFigures: true,

@@ -1,0 +1,9 @@
+import { slice } from '../slice.ts';
+import { contract } from './contract.ts';
+import { edits } from './edits.ts';
+import { verbs } from './verbs.ts';
+
+export { selectObstacles } from './queries.ts';
+export { raiseObstacle } from './verbs/obstacles.ts';
+export { resolveObstacle } from './verbs/resolve-obstacle.ts';
+export const obstacles = slice({ name: 'obstacles', contract, verbs, edits });
