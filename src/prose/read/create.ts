@@ -168,7 +168,7 @@ function lendsGrowth(site: Site, name: string): boolean {
   );
 }
 
-/** The kind stated by the figure's own words; frame.ts determines it from the rest of the document. */
+/** The kind stated by the figure's own words; sentence-frame.ts determines it from the rest of the document. */
 function kindOf({ lead, region }: Site, made: Made): FactKind {
   if (made.plan === true) return 'plan';
   if (lead.aim || region.aim) return 'target';

@@ -1,36 +1,22 @@
-// Facts from an understood table: each figure with the kind and period of its column, its plan and its comparisons.
-import type { Finding, Relation } from '../facts.ts';
-import { GROWTHS } from './comparison.ts';
-import type { Line } from './lines.ts';
+// Walks the rows of an understood table and finds the subject, place and period of each.
+import type { Finding } from '../facts.ts';
 import type { PaperFrame } from './paper-frame.ts';
 import type { Draft } from './site.ts';
-import { type CellFigure, fullUnit, isFigureCell, isNoFigure, readCell } from './table-cells.ts';
-import { type Compares, comparisonFact, typesOfComparisons } from './table-comparisons.ts';
+import { isFigureCell, isNoFigure } from './table-cells.ts';
+import { typesOfComparisons } from './table-comparisons.ts';
+import { rowDrafts } from './table-drafts.ts';
+import { mendScale, pick, resultsLeftOut } from './table-figures.ts';
 import { type ColumnFrame, framesOf, fromCode } from './table-frames.ts';
-import { type Column, fold, isWhole, kindIn, namesQuantity, withoutFrame } from './table-heads.ts';
+import { type Column, fold, isWhole, kindIn, namesQuantity } from './table-heads.ts';
 import { isDitto, type RowName, RowNames } from './table-names.ts';
 import { type PeriodMention, periodIn } from './table-periods.ts';
-import { precedenceOf, type TargetDetails } from './table-plans.ts';
-import {
-  cellFindings,
-  columnsLeftOut,
-  figureLeftOut,
-  periodsLeftOut,
-  rowLeftOut,
-  tableLeftOut,
-} from './table-questions.ts';
+import { cellFindings, columnsLeftOut, periodsLeftOut, rowLeftOut, tableLeftOut } from './table-questions.ts';
 import type { Row, Table } from './tables.ts';
-
-type Figure = ColumnFrame & { cell: Line; read: CellFigure; column: Column };
-/** `others`: the figures of the row with the same subject, period and kind. */
-type Picked = Figure & { others: Figure[] };
-type Compared = { cell: Line; column: Column; at: number; relation: Relation; of: Column | undefined };
 
 /** A longer name is complete by itself. */
 const MAX_SHORT_NAME = 4;
 /** How many questions one table may raise. */
 const MAX_FINDINGS = 20;
-const GROWTH = /^(?:tốc độ (?:tăng|phát triển)|(?:mức )?tăng trưởng)/iu;
 
 const isMeasured = (column: Column | undefined): boolean =>
   column !== undefined && ['value', 'comparison', 'rank'].includes(column.role);
@@ -148,250 +134,6 @@ function isRepeated(table: Table, row: Row): boolean {
   const figures = (one: Row): string =>
     one.cells.flatMap(({ text }, c) => (isMeasured(table.columns[c]) ? [text] : [])).join('\t');
   return table.rows.some((other) => other !== row && figures(other) === figures(row));
-}
-
-type RowParts = {
-  table: Table;
-  row: Row;
-  name: RowName;
-  subject: string;
-  frames: readonly ColumnFrame[];
-  types: ReadonlyMap<number, Compares>;
-  unit: string | undefined;
-  /** The place that a line above the row names. */
-  under: string | undefined;
-  owner: string;
-};
-
-/** One figure for each period, kind and part; of several plans the one in force, else the last. */
-function pick({ table, row, frames }: RowParts): Picked[] {
-  const picked = new Map<string, Figure[]>();
-  for (const [c, column] of table.columns.entries()) {
-    const cell = row.cells[c];
-    const read = column.role === 'value' && cell !== undefined ? readCell(cell.text, table.style) : null;
-    const frame = frames[c];
-    if (read === null || cell === undefined || frame === undefined) continue;
-    if (column.relative && frame.period === undefined) continue;
-    const kind = read.isEstimate === true && frame.kind === 'actual' ? 'estimate' : frame.kind;
-    const key = [frame.period, kind, column.part, column.measure, column.place, column.priceBasis].join('|');
-    picked.set(key, [...(picked.get(key) ?? []), { ...frame, cell, read, column, kind }]);
-  }
-  return [...picked.values()].map((alike) => {
-    const main = alike.reduce((a, b) =>
-      a.kind === 'target' && precedenceOf(a.column) > precedenceOf(b.column) ? a : b,
-    );
-    return { ...main, others: alike.filter((one) => one !== main) };
-  });
-}
-
-const resultsLeftOut = (picked: readonly Picked[], name: string): Finding[] =>
-  picked.flatMap(({ kind, others, read, cell }) =>
-    others
-      .filter((other) => kind !== 'target' && other.read.value !== read.value)
-      .map((other) => figureLeftOut(name, other.column.head, other.cell, cell)),
-  );
-
-const isSameMeasure = (a: Column, b: Column): boolean =>
-  a.measure !== undefined && b.measure !== undefined
-    ? a.measure === b.measure
-    : a.measure === b.measure || a.unit === b.unit;
-
-const isSameSubject = (a: Picked, b: Picked): boolean =>
-  a.column.part === b.column.part &&
-  isSameMeasure(a.column, b.column) &&
-  a.column.place === b.column.place &&
-  a.column.priceBasis === b.column.priceBasis;
-
-/** "155,800" next to a plan of 152.400 is not 155.8: of two readings, the one as large as its neighbours is used. */
-function mendScale(picked: readonly Picked[]): Picked[] {
-  const sizeOf = (value: string): number => Math.log10(Math.abs(Number(value)) || 1);
-  return picked.map((one) => {
-    const { value, other } = one.read;
-    if (value === undefined || other === undefined) return one;
-    const near = picked.flatMap((p) => (p !== one && isSameSubject(p, one) ? (p.read.value ?? []) : []));
-    const distance = (of: string): number => Math.min(...near.map((v) => Math.abs(sizeOf(v) - sizeOf(of))));
-    if (near.length === 0 || distance(other) > 1 || distance(value) < 2) return one;
-    return { ...one, read: { ...one.read, value: other, other: value } };
-  });
-}
-
-/**
- * Every result with its plan and its comparisons; a plan alone where no result is there for its year ("Thực hiện 2022", "Kế hoạch
- * 2023"); and a comparison alone where a row states nothing else.
- */
-function rowDrafts(parts: RowParts, picked: readonly Picked[]): Draft[] {
-  const results = picked.filter(({ kind }) => kind !== 'target');
-  const plans = picked.filter(({ kind }) => kind === 'target');
-  const plansOf = results.map((result) => planOf(result, plans));
-  const drafts = results.map((result, i) => valueDraft(parts, result, plansOf[i]));
-  const alone: Draft[] = [];
-  for (const one of comparisons(parts)) {
-    const owner = ownerOf(one, parts, results);
-    const first = alone[0];
-    if (owner !== undefined) drafts[results.indexOf(owner)]?.relations.push(one.relation);
-    // "so với tháng trước", "so với cùng kỳ": two growths of one index
-    else if (first !== undefined && isOtherGrowth(first, one)) first.relations.push(one.relation);
-    else alone.push(comparisonDraft(parts, one));
-  }
-  return [
-    ...drafts,
-    ...plans.filter((plan) => !plansOf.includes(plan)).map((plan) => valueDraft(parts, plan, undefined)),
-    ...alone,
-  ];
-}
-
-const isOtherGrowth = ({ relations, period }: Draft, { relation, column }: Compared): boolean =>
-  GROWTHS.has(relation.type) &&
-  column.period.year === undefined &&
-  period !== undefined &&
-  relations.every(({ type }) => GROWTHS.has(type) && type !== relation.type);
-
-/** Months from the start of the year are held against its plan; a single quarter or month is not. */
-const isCumulative = (period: string | undefined, year: string): boolean =>
-  period?.startsWith(`${year}-`) === true && /-(?:\d+M|H1|Q1|01)$/.test(period);
-
-/** The plan for the same period, else the one for its whole year. */
-function planOf(result: Picked, plans: readonly Picked[]): Picked | undefined {
-  const own = plans.filter((plan) => isSameSubject(plan, result));
-  // A document without a year has one plan and one result.
-  if (result.period === undefined && own.length === 1) return own[0];
-  return (
-    own.findLast(({ period }) => period === result.period) ??
-    own.findLast(({ period }) => period !== undefined && isCumulative(result.period, period))
-  );
-}
-
-function comparisons({ table, row, types }: RowParts): Compared[] {
-  return [...types].flatMap(([at, { type, of }]): Compared[] => {
-    const cell = row.cells[at];
-    const read = cell === undefined ? null : readCell(cell.text, table.style);
-    const column = table.columns[at];
-    if (cell === undefined || read === null || column === undefined) return [];
-    const relation = { ...comparisonFact(type, read), span: { start: cell.start, end: cell.end } };
-    return [{ cell, column, at, relation, of }];
-  });
-}
-
-/** The latest result on the left of a comparison, of the same group of columns where that has results. */
-function ownerOf(
-  { at, column, of }: Compared,
-  { table, frames }: RowParts,
-  results: readonly Picked[],
-): Picked | undefined {
-  const latest = of ?? latestResult(table, frames, at, column.group);
-  return results.find((result) => result.column === latest);
-}
-
-function latestResult(
-  table: Table,
-  frames: readonly ColumnFrame[],
-  at: number,
-  group: string,
-): Column | undefined {
-  const values = table.columns.flatMap((column, c) => {
-    const frame = frames[c];
-    return column.role !== 'value' || frame === undefined || frame.kind === 'target'
-      ? []
-      : [{ column, c, order: frame.order }];
-  });
-  const own = group === '' ? [] : values.filter(({ column }) => column.group === group);
-  const left = (own.length > 0 ? own : values).filter(({ c }) => c < at);
-  const among = left.length > 0 ? left : values;
-  return among.reduce<(typeof among)[number] | undefined>(
-    (best, one) => (best === undefined || one.order >= best.order ? one : best),
-    undefined,
-  )?.column;
-}
-
-function nameOf(subject: string, column: Column, row: RowName): string {
-  const { part, place } = column;
-  const isPlace = row.place !== undefined;
-  // "Xã | Hộ nghèo": the column names the quantity, so the title is not needed.
-  if (isPlace && part !== undefined && namesQuantity(part)) return `${part}: ${row.name}`;
-  if (place !== undefined) return `${subject}: ${place}`;
-  if (part === undefined || subject === '' || fold(subject) === fold(part)) return part ?? subject;
-  return namesQuantity(part) || isPlace ? `${part}: ${subject}` : `${subject}: ${part}`;
-}
-
-const NOTHING_DOUBTED = {
-  growth: false,
-  inheritedName: false,
-  guessed: false,
-  bare: false,
-  after: false,
-  fromTable: true,
-  sentence: -1,
-} as const;
-
-function placeOf({ row }: RowParts): { start: number; end: number; text: string } {
-  const cells = row.cells.filter(({ text }) => text !== '');
-  return { start: cells[0]?.start ?? row.start, end: cells.at(-1)?.end ?? row.end, text: '' };
-}
-
-function valueDraft(parts: RowParts, picked: Picked, plan: Picked | undefined): Draft & TargetDetails {
-  const { table, subject, name } = parts;
-  const { read, column } = picked;
-  const ofColumn = column.unit === '%' ? '%' : undefined;
-  const stated = read.unit || ofColumn || parts.unit || column.unit || table.title.unit;
-  const unit = stated ? fullUnit(stated) : undefined;
-  const place = column.place ?? name.place ?? parts.under ?? table.title.place;
-  const relations: Relation[] = [];
-  const isRate = unit === undefined || unit.startsWith('%');
-  const growth = isRate && read.value !== undefined && (GROWTH.test(name.name) || table.title.isGrowth);
-  const { value, min, max, total } = read;
-  if (growth && value !== undefined) relations.push({ type: 'yoy_pct', value });
-  if (total !== undefined) relations.push(comparisonFact('ratio', read));
-  const otherPlans = (picked.kind === 'target' ? picked : plan)?.others ?? [];
-  for (const one of plan ? [plan, ...otherPlans] : otherPlans)
-    relations.push({
-      ...comparisonFact('plan_value', one.read),
-      ...(unit === undefined ? {} : { unit }),
-      ...(otherPlans.length > 0 && { basis: withoutFrame(one.column.head) }),
-      span: { start: one.cell.start, end: one.cell.end },
-    });
-  return {
-    ...NOTHING_DOUBTED,
-    ...placeOf(parts),
-    indicator: nameOf(subject, column, name),
-    ...(value !== undefined
-      ? { value }
-      : min === undefined || max === undefined
-        ? {}
-        : { valueMin: min, valueMax: max }),
-    ...(unit === undefined ? {} : { unit }),
-    ...(read.qualifier === undefined ? {} : { qualifier: read.qualifier }),
-    kind: picked.kind,
-    ...(!plan && otherPlans.length > 0 && { baseline: withoutFrame(column.head) }),
-    ...(!isNoFigure(parts.owner) && { owner: parts.owner }),
-    ...(picked.period === undefined ? {} : { period: picked.period }),
-    ...(column.priceBasis === undefined ? {} : { priceBasis: column.priceBasis }),
-    ...(place === undefined ? {} : { place }),
-    relations,
-    growth,
-    confidence: unit === undefined ? 0.8 : 0.93,
-  };
-}
-
-/** "Sản xuất công nghiệp", with nothing but its growth of 8,3 %. */
-function comparisonDraft(parts: RowParts, { at, column, relation }: Compared): Draft {
-  const { table, frames, subject } = parts;
-  const of = latestResult(table, frames, at, column.group);
-  const frame = frames[of === undefined ? at : table.columns.indexOf(of)];
-  const growth =
-    GROWTHS.has(relation.type) && relation.type !== 'vs_plan_pct' && relation.value !== undefined;
-  const place = (of ?? column).place ?? parts.name.place ?? parts.under ?? table.title.place;
-  return {
-    ...NOTHING_DOUBTED,
-    ...placeOf(parts),
-    indicator: nameOf(subject, of ?? column, parts.name),
-    ...(growth && relation.value !== undefined ? { value: relation.value, unit: '%' } : {}),
-    kind: frame?.kind ?? 'actual',
-    ...(frame?.period === undefined ? {} : { period: frame.period }),
-    ...(place === undefined ? {} : { place }),
-    relations: [relation],
-    growth,
-    confidence: 0.9,
-  };
 }
 
 /** Removes the document's own place from a table that names it. */

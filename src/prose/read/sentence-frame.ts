@@ -1,0 +1,211 @@
+// Determines period and kind of the figures of one sentence, from their own words and from what the sentence inherits.
+import { parsePeriod } from '../../kernel/period.ts';
+import { endYear, inherited, isWithin, OPENING, type Scope, type Scopes } from './frame-scopes.ts';
+import type { Sentence } from './items.ts';
+import { type Mode, modeIn } from './kind-cues.ts';
+import type { PaperFrame } from './paper-frame.ts';
+import type { PeriodCue } from './period-cues.ts';
+import type { Draft } from './site.ts';
+
+/**
+ * The kind implied by the figure's period: a year after the document's is planned, one before the targets is past.
+ */
+function modeByTime(cue: PeriodCue | undefined, scopes: Scopes, paper: PaperFrame): Mode | null {
+  const end = parsePeriod(cue?.period ?? '')?.toYear;
+  if (end === undefined || paper.year === null) return null;
+  if (end > paper.year) return 'target';
+  if (inherited(scopes, 'mode') !== 'target') return null;
+  const aimed = parsePeriod(inherited(scopes, 'period') ?? '')?.toYear ?? end;
+  // A title with only "phấn đấu" sets no year, so the year that opens the text is the reported one.
+  return end < aimed || (!paper.titled && scopes.paper.mode === paper.mode && onlyPaper(scopes))
+    ? 'result'
+    : null;
+}
+
+/** "23 đảng viên, đạt 26,4% chỉ tiêu": nobody aims at an odd fraction of a plan. */
+const isProgress = ({ relations }: Draft, period: string | null, paper: PaperFrame): boolean =>
+  !paper.formal &&
+  endYear(period) <= (paper.year ?? 0) &&
+  relations.some((r) => r.type === 'pct_of_plan' && Number(r.value) < 90 && Number(r.value) % 5 > 0);
+
+const onlyPaper = ({ section, passage, list, paragraph }: Scopes): boolean =>
+  (section.mode ?? passage.mode ?? list.mode ?? paragraph.mode) === null;
+
+/** "đạt 48% kế hoạch (2.100 tỷ đồng)": half a year is measured against the plan of the year. */
+const SHARE_OF = /%[^();]{0,30}(?:kế hoạch|KH|nghị quyết|dự toán)[^();]{0,30}\($/iu;
+const FORECAST = /(?<![\p{L}])dự báo(?![\p{L}])/iu;
+/** "ước đạt 215 tỷ đồng, riêng thu tiền đất mới đạt 61 tỷ đồng": counted, not estimated. */
+const ONLY_SO_FAR = /(?<![\p{L}])mới (?:chỉ )?(?:đạt|được|thu|giải ngân)(?![\p{L}])/iu;
+const PART = /(?<![\p{L}])(?:trong đó|riêng|gồm)(?![\p{L}])/iu;
+
+/** Returns what the rest of the paragraph inherits. */
+export function applyInSentence(
+  text: string,
+  sentence: Sentence,
+  drafts: readonly Draft[],
+  cues: readonly PeriodCue[],
+  scopes: Scopes,
+  paper: PaperFrame,
+): Scope {
+  let from = sentence.start;
+  let period = inherited(scopes, 'period');
+  let mode = inherited(scopes, 'mode') ?? 'result';
+  const estimates = /^(?:\p{L}+ ){0,1}ước /iu.test(text.slice(sentence.start, sentence.start + 12));
+  /** What holds after a figure with a period in passing: "…, năm 2025 tăng 10%", "riêng dịp Tết …". */
+  let lasting = period;
+  let passing = false;
+  let unit: string | undefined;
+  let first: Mode | null = null;
+  let estimated =
+    scopes.paragraph.estimated === true &&
+    /^(?:trong (?:đó|số|mức tăng)|tính chung)/iu.test(text.slice(from, from + 16));
+  let isPart = estimated;
+  const inOrder = drafts.toSorted((a, b) => (a.at ?? a.start) - (b.at ?? b.start));
+  for (const draft of inOrder) {
+    const at = Math.max(from, draft.at ?? draft.start);
+    const between = text.slice(from, at).replaceAll('\n', ' ');
+    if (passing && between.includes(';')) {
+      period = lasting;
+      passing = false;
+    }
+    // "kế hoạch vốn là 900 tỷ đồng; đã giải ngân 300 tỷ đồng"
+    if (mode === 'plan' && between.includes(';') && !PART.test(between))
+      mode = inherited(scopes, 'mode') ?? 'result';
+    const inParens = /\([^()]*$/.test(text.slice(Math.max(sentence.start, at - 200), at));
+    const own = ownCue(text, sentence, cues, from, at);
+    const ownMode: Mode =
+      modeIn(between, 'last') ??
+      modeByTime(own, scopes, paper) ??
+      (first === null && isProgress(draft, period, paper) ? 'result' : mode);
+    if (ownMode === 'result') period = periodOfResult(period, between, scopes, paper);
+    const goesOn =
+      ownMode === 'target' && period === scopes.paper.period && period?.length === 4 ? scopes.aimedAt : null;
+    const ownPeriod =
+      (own === undefined ? null : inYearOf(own, period)) ??
+      goesOn ??
+      (ownMode === 'target' &&
+      period !== null &&
+      (isReported(period, scopes, paper) || isRestOfYear(period, scopes))
+        ? period.slice(0, 4)
+        : period);
+    if (ownMode === 'target') scopes.aimedAt = ownPeriod;
+    if (draft.kind !== 'plan') {
+      isPart ||= PART.test(between);
+      estimated =
+        draft.kind === 'estimate' ||
+        FORECAST.test(between) ||
+        (estimated &&
+          !ONLY_SO_FAR.test(between) &&
+          (isPart || ((estimates || draft.unit === unit) && draft.bare)));
+      if (ownMode === 'plan') draft.kind = 'plan';
+      else if (draft.kind === 'target' || ownMode === 'target') draft.kind = 'target';
+      else draft.kind = estimated ? 'estimate' : 'actual';
+    }
+    // what is aimed at without a period is aimed at for the year
+    const whole = draft.kind === 'target' || draft.kind === 'plan' ? paper.year : null;
+    const ofYear = draft.kind === 'plan' && SHARE_OF.test(text.slice(Math.max(sentence.start, at - 80), at));
+    const term = isAnnual(draft, between) ? termOf(ownPeriod, scopes) : null;
+    if (ownPeriod !== null) draft.period = term ?? (ofYear ? ownPeriod.slice(0, 4) : ownPeriod);
+    else if (whole !== null) draft.period = String(whole);
+    else if (scopes.countedTo !== null) draft.period = scopes.countedTo;
+    const { inBrackets } = scopes;
+    if (inParens && inBrackets !== null && own === undefined) {
+      if (inBrackets.mode === 'result') draft.kind = 'actual';
+      if (inBrackets.period !== null) draft.period = inBrackets.period;
+    }
+    if (!inParens) {
+      period = ownPeriod;
+      if (own !== undefined)
+        passing =
+          namesProgramme(own, at) || (draft !== inOrder[0] && isPassing(own, ownPeriod, lasting, between));
+      if (!passing) lasting = ownPeriod;
+      mode = ownMode;
+      first ??= ownMode;
+    }
+    from = Math.max(at, draft.end);
+    unit = draft.unit;
+  }
+  // "có 900 hộ đăng ký, phấn đấu 500 hộ đạt": an aim that ends a sentence on results is its own
+  const lastMode = first === 'result' && mode === 'target' ? first : mode;
+  return { mode: lastMode === 'plan' ? null : lastMode, period: lasting, estimated };
+}
+
+/** The period stated for the figure at `at`, in the words since `from` or right behind it. */
+function ownCue(
+  text: string,
+  sentence: Sentence,
+  cues: readonly PeriodCue[],
+  from: number,
+  at: number,
+): PeriodCue | undefined {
+  const leading = cues.filter(
+    (c) =>
+      c.start >= from && c.end <= at && leadsTo(c, text.slice(c.end, at), c.start - sentence.start < OPENING),
+  );
+  // "tăng trưởng năm 2022 so với năm 2021 là 10%"
+  const before = leading.findLast((c) => !c.compared) ?? leading.at(-1);
+  return before ?? cues.find((c) => !c.compared && c.start >= at && isOf(text.slice(at, c.start)));
+}
+
+/** "xóa 100% hộ nghèo giai đoạn 2016-2020": years behind a figure apply to no later one. */
+const namesProgramme = (cue: PeriodCue, at: number): boolean => cue.start >= at && cue.period.includes('/');
+
+const isPassing = (cue: PeriodCue, period: string | null, lasting: string | null, words: string): boolean =>
+  cue.days === true ||
+  cue.relative === true ||
+  endYear(period) < endYear(lasting) ||
+  (PART.test(words) && isWithin(period, lasting));
+
+/** "tăng 8%/năm", "hằng năm kết nạp 15 đảng viên": it holds for each year of a term, not for its last one. */
+const isAnnual = (draft: Draft, between: string): boolean =>
+  draft.unit === '%/năm' || /(?:mỗi|hằng|hàng) năm/iu.test(between);
+
+/** The inherited period, corrected where a result cannot have it. */
+function periodOfResult(
+  period: string | null,
+  words: string,
+  scopes: Scopes,
+  { term, year }: PaperFrame,
+): string | null {
+  if (period === null || year === null) return period;
+  // A congress is named after the term that begins; its results are those of the term that ends.
+  if (term != null && period.startsWith(`${year}/`) && scopes.terms.includes(term)) return term;
+  // "Năm 2016 có 4.000 hộ nghèo. Hiện nay còn 147 hộ"
+  return endYear(period) < year - 1 && /(?:hiện|đến) nay/iu.test(words) ? String(year) : period;
+}
+
+/** The term that a year ends, if the document names one. */
+function termOf(period: string | null, { terms, section }: Scopes): string | null {
+  const year = parsePeriod(period ?? '');
+  if (year?.kind !== 'year') return null;
+  const spans = [...terms, section.period].map((code) => parsePeriod(code ?? ''));
+  return spans.find((span) => span?.kind === 'span' && span.toYear === year.year)?.code ?? null;
+}
+
+/** Part of a year that a report covers: what such a report aims at without a period is for the year. */
+const isReported = (period: string, { paper: scope }: Scopes, paper: PaperFrame): boolean =>
+  period === paper.period &&
+  paper.mode !== 'target' &&
+  period === scope.period &&
+  parsePeriod(period)?.kind !== 'span';
+
+/** Below "Nhiệm vụ 6 tháng cuối năm" the aims are those of the year, which the tasks are to reach. */
+const isRestOfYear = (period: string, { section }: Scopes): boolean =>
+  period === section.period && /-(?:H2|Q4)$/.test(period);
+
+/** "Cả năm" in the results of 2025 below a title on the targets of 2026 is 2025. */
+const inYearOf = (cue: PeriodCue, spoken: string | null): string =>
+  cue.relative === true && spoken !== null && !spoken.includes('/')
+    ? spoken.slice(0, 4) + cue.period.slice(4)
+    : cue.period;
+
+/** Whether a period before a figure is the figure's: not one in closed parentheses, of another clause, or one compared with. */
+function leadsTo(cue: PeriodCue, between: string, opens: boolean): boolean {
+  if (/^[^(]*\)/.test(between) || (!opens && between.includes(';'))) return false;
+  return !cue.compared || /^\s*(?:\(|là )/.test(between);
+}
+
+/** "1.500 tỷ đồng trong 2 tháng đầu năm": a period right behind the figure it belongs to. */
+const isOf = (between: string): boolean =>
+  /^[\d.,]+[^\d,;:.()]{0,45}$/u.test(between.replaceAll('\n', ' ')) &&
+  !/(?<![\p{L}])(?:so|với|và|lên|kế hoạch|dự toán|đạt|bằng|cùng|tăng|giảm)(?![\p{L}])/u.test(between);
