@@ -16,6 +16,6 @@ export { writeOfficialPdf } from './official-pdf.ts';
 export { embedSerif, printable } from './pdf/fonts.ts';
 export { PLACES } from './places.ts';
 export { PROFILES, type Profile, type ProfileName, profileFor } from './profiles.ts';
-export type { CellFormat, CellRule, Sheet, SheetColumn } from './sheet-model.ts';
+export { type CellFormat, type CellRule, headRowOf, type Sheet, type SheetColumn } from './sheet-model.ts';
 export { fillTemplate, writeTemplate } from './template.ts';
 export { writeWorkbook } from './workbook.ts';

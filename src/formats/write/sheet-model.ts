@@ -10,6 +10,8 @@ export type CellRule =
 export type SheetColumn = {
   header: string;
   key: string;
+  /** A header above this one, merged with that of the neighbours that have the same (.xlsx only). */
+  over?: string;
   /** In letters; guessed from the header when not given. */
   width?: number;
   /** `percent`: "83.77" is shown as 83,77 %. `date`: an ISO day. */
@@ -26,6 +28,10 @@ export type Sheet = {
   name: string;
   columns: SheetColumn[];
   rows: Record<string, string | null | undefined>[];
+  /** Row index → column key → formula without "="; the value in `rows` is its stored result (.xlsx only). */
+  formulas?: ReadonlyMap<number, Readonly<Record<string, string>>>;
+  /** Indexes of rows with headings or totals. A sheet that has them gets no filter, because sorting would mix them. */
+  boldRows?: ReadonlySet<number>;
   title?: string;
   notes?: string[];
   /** Columns that stay visible while scrolling; the header row always does. */
@@ -35,8 +41,8 @@ export type Sheet = {
   isHidden?: boolean;
 };
 
-/** Index of the table header row; title, notes and a blank line precede it. */
-export const headRowOf = (sheet: Sheet): number => {
+/** Index of the last header row; title, notes and a blank line precede the header. */
+export const headRowOf = (sheet: Pick<Sheet, 'title' | 'notes' | 'columns'>): number => {
   const above = (sheet.title ? 1 : 0) + (sheet.notes?.length ?? 0);
-  return above > 0 ? above + 1 : 0;
+  return (above > 0 ? above + 1 : 0) + (sheet.columns.some(({ over }) => over) ? 1 : 0);
 };

@@ -105,3 +105,24 @@ describe('.csv', () => {
     ).toContain('\r\n-3,7');
   });
 });
+
+it('writes merged headers of two rows, and formulas with their results', async () => {
+  const columns = [
+    { key: 'name', header: 'Dự án' },
+    { key: 'central', header: 'Trung ương', over: 'Kế hoạch', format: 'decimal' },
+    { key: 'local', header: 'Địa phương', over: 'Kế hoạch', format: 'decimal' },
+  ] as const;
+  const rows = [
+    { name: 'Tổng số', central: '12.5' },
+    { name: 'Cầu', central: '12.5' },
+  ];
+  const formulas = new Map([[0, { central: 'SUBTOTAL(9,B4:B4)' }]]);
+  const [sheet] = await readSheets(
+    await writeWorkbook([{ name: 'Vốn', columns: [...columns], rows, formulas, boldRows: new Set([0]) }]),
+  );
+  expect(sheet?.merges).toEqual(['A1:A2', 'B1:C1']);
+  expect(sheet?.cells.find(({ address }) => address === 'B3')).toMatchObject({
+    formula: 'SUBTOTAL(9,B4:B4)',
+    value: '12.5',
+  });
+});

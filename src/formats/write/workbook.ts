@@ -1,6 +1,6 @@
 // Sheets → .xlsx. Numbers are numbers with a format that Excel shows by the machine's own customs (12.189,7 where
 // Vietnamese is set); what a binary number cannot hold exactly is written as text.
-import type { Cell, CellStyle, CellValue, DataValidation, WriteSheet } from 'hucre';
+import type { Cell, CellStyle, CellValue, DataValidation, MergeRange, WriteSheet } from 'hucre';
 import { writeXlsx } from 'hucre/xlsx';
 import { Decimal } from '../../kernel/decimal.ts';
 import { addressOf, columnName } from '../read/sheet/cells.ts';
@@ -121,24 +121,36 @@ const sheetName = (name: string, taken: Set<string>): string => {
   return unique;
 };
 
-const toSheet = (sheet: Sheet, taken: Set<string>): WriteSheet => {
-  const head = headRowOf(sheet);
-  const width = sheet.columns.length;
-  const isProtected = sheet.columns.some((column) => column.isLocked);
+type Put = (row: number, column: number, value: CellValue, style: CellStyle, formula?: string) => void;
+
+/** Returns the merged areas of a header of two rows. */
+const putHeader = ({ columns }: Sheet, head: number, put: Put): MergeRange[] => {
+  const merges: MergeRange[] = [];
+  const isStacked = columns.some(({ over }) => over);
+  columns.forEach(({ header, over }, c) => {
+    put(head, c, isStacked && !over ? null : header, HEAD);
+    if (!isStacked) return;
+    const open = over && over === columns[c - 1]?.over ? merges.at(-1) : undefined;
+    put(head - 1, c, open ? null : (over ?? header), HEAD);
+    if (open) open.endCol = c;
+    else merges.push({ startRow: head - 1, endRow: over ? head - 1 : head, startCol: c, endCol: c });
+  });
+  return merges.filter((area) => area.endRow > area.startRow || area.endCol > area.startCol);
+};
+
+const toCells = (sheet: Sheet, head: number, isProtected: boolean) => {
   const rows: CellValue[][] = [];
   const cells = new Map<string, Partial<Cell>>();
-  const put = (row: number, column: number, value: CellValue, style: CellStyle) => {
+  const put: Put = (row, column, value, style, formula) => {
     (rows[row] as CellValue[])[column] = value;
-    cells.set(`${row},${column}`, { value, style });
+    cells.set(`${row},${column}`, { value, style, ...(formula && { formula, formulaResult: value }) });
   };
   for (let r = 0; r <= head; r++) rows.push([]);
   if (sheet.title) put(0, 0, sheet.title, { font: { ...FONT, bold: true, size: 14 } });
   (sheet.notes ?? []).forEach((note, i) => {
     put(i + (sheet.title ? 1 : 0), 0, note, { font: { ...FONT, italic: true } });
   });
-  sheet.columns.forEach((column, c) => {
-    put(head, c, column.header, HEAD);
-  });
+  const merges = putHeader(sheet, head, put);
   const filled = [
     ...sheet.rows,
     ...Array.from({ length: sheet.spareRows ?? 0 }, () => ({}) as Sheet['rows'][number]),
@@ -147,9 +159,19 @@ const toSheet = (sheet: Sheet, taken: Set<string>): WriteSheet => {
     rows.push([]);
     sheet.columns.forEach((column, c) => {
       const value = cellValue(row[column.key], column);
-      put(head + 1 + i, c, value, bodyStyle(column, value, isProtected));
+      const style = bodyStyle(column, value, isProtected);
+      if (sheet.boldRows?.has(i)) style.font = { ...FONT, bold: true };
+      put(head + 1 + i, c, value, style, sheet.formulas?.get(i)?.[column.key]);
     });
   });
+  return { rows, cells, merges, filled };
+};
+
+const toSheet = (sheet: Sheet, taken: Set<string>): WriteSheet => {
+  const head = headRowOf(sheet);
+  const width = sheet.columns.length;
+  const isProtected = sheet.columns.some((column) => column.isLocked);
+  const { rows, cells, merges, filled } = toCells(sheet, head, isProtected);
   const last = head + filled.length;
   const rules = sheet.columns.flatMap((column, c) => {
     if (column.isLocked || filled.length === 0) return [];
@@ -164,11 +186,13 @@ const toSheet = (sheet: Sheet, taken: Set<string>): WriteSheet => {
     })),
     rows,
     cells,
+    ...(merges.length > 0 && { merges }),
     freezePane: { rows: head + 1, ...(sheet.frozenColumns && { columns: sheet.frozenColumns }) },
     dataValidations: rules,
-    ...(sheet.rows.length > 0 && {
-      autoFilter: { range: `A${head + 1}:${columnName(width - 1)}${last + 1}` },
-    }),
+    ...(sheet.rows.length > 0 &&
+      !sheet.boldRows && {
+        autoFilter: { range: `A${head + 1}:${columnName(width - 1)}${last + 1}` },
+      }),
     ...(isProtected && {
       protection: { sheet: true, formatColumns: true, formatRows: true, autoFilter: true, sort: true },
     }),
@@ -178,7 +202,7 @@ const toSheet = (sheet: Sheet, taken: Set<string>): WriteSheet => {
       fitToPage: true,
       fitToWidth: 1,
       fitToHeight: 0,
-      printTitlesRow: `$${head + 1}:$${head + 1}`,
+      printTitlesRow: `$${merges.length > 0 ? head : head + 1}:$${head + 1}`,
     },
     ...(sheet.isHidden && { hidden: true }),
   };
