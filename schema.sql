@@ -3734,21 +3734,34 @@ create table project (
   sector text,
   field_class text,
   decided_on date,
+  size text,
+  latitude numeric,
+  longitude numeric,
+  managed_by text,
+  national_criterion text,
+  is_group_computed boolean not null default false,
+  is_public boolean not null default false,
+  photo_file_id uuid,
+  photo_alt text,
   UNIQUE (body_id, code),
   PRIMARY KEY (body_id, id),
   FOREIGN KEY (body_id) REFERENCES body(id),
   FOREIGN KEY (body_id, created_by) REFERENCES person(body_id, id),
   FOREIGN KEY (body_id, document_id) REFERENCES document(body_id, id),
   FOREIGN KEY (body_id, owner_unit_id) REFERENCES org_unit(body_id, id),
+  FOREIGN KEY (body_id, photo_file_id) REFERENCES file(body_id, id),
+  CHECK (((latitude >= ('-90'::integer)::numeric) AND (latitude <= (90)::numeric))),
+  CHECK (((longitude >= ('-180'::integer)::numeric) AND (longitude <= (180)::numeric))),
   CHECK ((ends_on >= starts_on)),
   CHECK ((investment_group = ANY (ARRAY['national'::text, 'a'::text, 'b'::text, 'c'::text]))),
   CHECK ((kind = ANY (ARRAY['key_work'::text, 'public_investment'::text]))),
-  CHECK ((status = ANY (ARRAY['preparing'::text, 'approved'::text, 'building'::text, 'finished'::text, 'paused'::text, 'stopped'::text]))),
+  CHECK ((status = ANY (ARRAY['idea'::text, 'appraisal'::text, 'preparing'::text, 'approved'::text, 'budgeted'::text, 'building'::text, 'finished'::text, 'settled'::text, 'closed'::text, 'paused'::text, 'stopped'::text, 'rejected'::text]))),
   CHECK ((total_cost >= (0)::numeric))
 );
 CREATE INDEX project_created_by ON public.project USING btree (body_id, created_by);
 CREATE INDEX project_document ON public.project USING btree (body_id, document_id);
 CREATE INDEX project_owner_unit ON public.project USING btree (body_id, owner_unit_id);
+CREATE INDEX project_photo_file ON public.project USING btree (body_id, photo_file_id);
 CREATE TRIGGER project_found AFTER INSERT ON public.project REFERENCING NEW TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION search_follow('project', 'id');
 CREATE TRIGGER project_found_anew AFTER UPDATE ON public.project REFERENCING NEW TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION search_follow('project', 'id');
 CREATE TRIGGER project_lost AFTER DELETE ON public.project REFERENCING OLD TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION search_follow('project', 'id');
@@ -3798,6 +3811,53 @@ create policy body on project_contributor to plenum_app using ((body_id = ( SELE
 create policy owner on project_contributor to current_user using (true) with check (true);
 grant delete, insert, select, update on project_contributor to plenum_app;
 
+create table project_decision (
+  body_id uuid not null,
+  id uuid not null,
+  project_id uuid not null,
+  kind text not null,
+  decider text not null,
+  decided_on date not null,
+  symbol text,
+  document_id uuid,
+  amount numeric,
+  note text,
+  PRIMARY KEY (body_id, id),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, document_id) REFERENCES document(body_id, id),
+  FOREIGN KEY (body_id, project_id) REFERENCES project(body_id, id),
+  CHECK ((amount >= (0)::numeric))
+);
+CREATE INDEX project_decision_document ON public.project_decision USING btree (body_id, document_id);
+CREATE INDEX project_decision_project ON public.project_decision USING btree (body_id, project_id);
+alter table project_decision enable row level security;
+alter table project_decision force row level security;
+create policy body on project_decision to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on project_decision to current_user using (true) with check (true);
+grant delete, insert, select, update on project_decision to plenum_app;
+
+create table project_link (
+  body_id uuid not null,
+  id uuid not null,
+  project_id uuid not null,
+  target_id uuid,
+  document_id uuid,
+  UNIQUE NULLS NOT DISTINCT (body_id, project_id, target_id, document_id),
+  PRIMARY KEY (body_id, id),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, document_id) REFERENCES document(body_id, id) ON DELETE CASCADE,
+  FOREIGN KEY (body_id, project_id) REFERENCES project(body_id, id),
+  FOREIGN KEY (body_id, target_id) REFERENCES target(body_id, id) ON DELETE CASCADE,
+  CHECK ((num_nonnulls(target_id, document_id) = 1))
+);
+CREATE INDEX project_link_document ON public.project_link USING btree (body_id, document_id);
+CREATE INDEX project_link_target ON public.project_link USING btree (body_id, target_id);
+alter table project_link enable row level security;
+alter table project_link force row level security;
+create policy body on project_link to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on project_link to current_user using (true) with check (true);
+grant delete, insert, select, update on project_link to plenum_app;
+
 create table project_milestone (
   body_id uuid not null,
   id uuid not null,
@@ -3807,6 +3867,7 @@ create table project_milestone (
   planned_on date not null,
   actual_on date,
   note text,
+  forecast_on date,
   PRIMARY KEY (body_id, id),
   FOREIGN KEY (body_id) REFERENCES body(id),
   FOREIGN KEY (body_id, project_id) REFERENCES project(body_id, id)
@@ -3817,6 +3878,42 @@ alter table project_milestone force row level security;
 create policy body on project_milestone to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
 create policy owner on project_milestone to current_user using (true) with check (true);
 grant delete, insert, select, update on project_milestone to plenum_app;
+
+create table project_next_decision (
+  body_id uuid not null,
+  project_id uuid not null,
+  subject text not null,
+  decider text not null,
+  due_on date,
+  options jsonb not null,
+  document_id uuid,
+  PRIMARY KEY (body_id, project_id),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, document_id) REFERENCES document(body_id, id),
+  FOREIGN KEY (body_id, project_id) REFERENCES project(body_id, id)
+);
+CREATE INDEX project_next_decision_document ON public.project_next_decision USING btree (body_id, document_id);
+alter table project_next_decision enable row level security;
+alter table project_next_decision force row level security;
+create policy body on project_next_decision to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on project_next_decision to current_user using (true) with check (true);
+grant delete, insert, select, update on project_next_decision to plenum_app;
+
+create table project_source (
+  body_id uuid not null,
+  project_id uuid not null,
+  source text not null,
+  amount numeric,
+  PRIMARY KEY (body_id, project_id, source),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, project_id) REFERENCES project(body_id, id),
+  CHECK ((amount >= (0)::numeric))
+);
+alter table project_source enable row level security;
+alter table project_source force row level security;
+create policy body on project_source to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on project_source to current_user using (true) with check (true);
+grant delete, insert, select, update on project_source to plenum_app;
 
 create table published_fact (
   body_id uuid not null,

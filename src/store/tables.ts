@@ -99,7 +99,11 @@ export type Database = {
   project: ProjectTable;
   project_change: ProjectChangeTable;
   project_contributor: ProjectContributorTable;
+  project_decision: ProjectDecisionTable;
+  project_link: ProjectLinkTable;
   project_milestone: ProjectMilestoneTable;
+  project_next_decision: ProjectNextDecisionTable;
+  project_source: ProjectSourceTable;
   published_fact: PublishedFactTable;
   reading: ReadingTable;
   reading_decision: ReadingDecisionTable;
@@ -1403,6 +1407,15 @@ type ProjectTable = {
   sector: string | null;
   field_class: string | null;
   decided_on: string | null;
+  size: string | null;
+  latitude: string | null;
+  longitude: string | null;
+  managed_by: string | null;
+  national_criterion: string | null;
+  is_group_computed: Generated<boolean>;
+  is_public: Generated<boolean>;
+  photo_file_id: string | null;
+  photo_alt: string | null;
 };
 
 type ProjectChangeTable = {
@@ -1421,6 +1434,27 @@ type ProjectContributorTable = {
   unit_id: string;
 };
 
+type ProjectDecisionTable = {
+  body_id: string;
+  id: string;
+  project_id: string;
+  kind: string;
+  decider: string;
+  decided_on: string;
+  symbol: string | null;
+  document_id: string | null;
+  amount: string | null;
+  note: string | null;
+};
+
+type ProjectLinkTable = {
+  body_id: string;
+  id: string;
+  project_id: string;
+  target_id: string | null;
+  document_id: string | null;
+};
+
 type ProjectMilestoneTable = {
   body_id: string;
   id: string;
@@ -1430,6 +1464,24 @@ type ProjectMilestoneTable = {
   planned_on: string;
   actual_on: string | null;
   note: string | null;
+  forecast_on: string | null;
+};
+
+type ProjectNextDecisionTable = {
+  body_id: string;
+  project_id: string;
+  subject: string;
+  decider: string;
+  due_on: string | null;
+  options: unknown;
+  document_id: string | null;
+};
+
+type ProjectSourceTable = {
+  body_id: string;
+  project_id: string;
+  source: string;
+  amount: string | null;
 };
 
 type PublishedFactTable = {

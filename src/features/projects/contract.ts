@@ -6,6 +6,7 @@ import { endpoint } from '../../kernel/endpoint.ts';
 import { Day, Download, Id, OptionalText, Text, Upload } from '../../kernel/schemas.ts';
 import { Project, ProjectFields, ProjectFilter, ProjectHead } from './contract/project.ts';
 
+export * from './contract/decisions.ts';
 export { projectFields } from './contract/fields.ts';
 export * from './contract/project.ts';
 
@@ -64,7 +65,13 @@ export const contract = {
     permission: 'projects.report',
     summary:
       'Say when a milestone was reached, or that it was not after all; for the unit that answers for the project',
-    input: AtRevision.extend({ milestoneId: Id, actualOn: Day.nullable(), note: OptionalText(1000) }),
+    input: AtRevision.extend({
+      milestoneId: Id,
+      actualOn: Day.nullable(),
+      /** Left out: the milestone keeps its forecast. */
+      forecastOn: Day.nullish(),
+      note: OptionalText(1000),
+    }),
     output: Project,
   }),
   exportProjects: endpoint({

@@ -5,4 +5,6 @@ import { prepareProjectsImport } from './verbs/import-projects.ts';
 import { verbs } from './verbs.ts';
 
 export { visibleTo as visibleProject } from './queries/visibility.ts';
+export { findLikelyDuplicates } from './rules.ts';
+export { type ProjectDraft, saveProjects } from './verbs/save-projects.ts';
 export const projects = slice({ name: 'projects', contract, verbs, edits, prepare: prepareProjectsImport });

@@ -63,6 +63,6 @@ describe('the workbook', () => {
       'Loại',
       'Nhóm dự án',
     ]);
-    expect(PROJECT_COLUMNS.at(-1)?.header).toBe('Ghi chú');
+    expect(PROJECT_COLUMNS[13]?.header).toBe('Ghi chú');
   });
 });

@@ -68,6 +68,34 @@ export const projectFields = {
     },
     isInWorkbook: true,
   },
+  nationalCriterion: {
+    type: 'choice',
+    column: 'national_criterion',
+    label: { vi: 'Tiêu chí quan trọng quốc gia', en: 'Criterion of national importance' },
+    // Law 58/2024/QH15, art. 8; the criterion of capital is computed.
+    options: {
+      nuclear: { vi: 'Nhà máy điện hạt nhân', en: 'Nuclear power plant' },
+      land: {
+        vi: 'Chuyển mục đích đất rừng, đất lúa quy mô lớn',
+        en: 'Large conversion of forest or rice land',
+      },
+      resettlement: { vi: 'Di dân tái định cư quy mô lớn', en: 'Large resettlement' },
+      special_mechanism: { vi: 'Cần cơ chế đặc biệt của Quốc hội', en: 'Needs a special mechanism' },
+    },
+    isInWorkbook: true,
+  },
+  managedBy: {
+    type: 'choice',
+    column: 'managed_by',
+    label: { vi: 'Cấp quản lý', en: 'Managing level' },
+    options: {
+      central: { vi: 'Trung ương', en: 'Central government' },
+      province: { vi: 'Tỉnh', en: 'Province' },
+      district: { vi: 'Huyện', en: 'District' },
+      commune: { vi: 'Xã', en: 'Commune' },
+    },
+    isInWorkbook: true,
+  },
   decidedOn: {
     type: 'day',
     column: 'decided_on',
@@ -106,6 +134,30 @@ export const projectFields = {
     column: 'place',
     maxLength: 300,
     label: { vi: 'Địa điểm', en: 'Place' },
+    isInWorkbook: true,
+  },
+  size: {
+    type: 'text',
+    column: 'size',
+    maxLength: 500,
+    label: { vi: 'Quy mô', en: 'Size' },
+    example: { vi: 'Dài 17,6 km, 4 làn xe', en: '17.6 km, four lanes' },
+    isInWorkbook: true,
+  },
+  latitude: {
+    type: 'decimal',
+    column: 'latitude',
+    decimals: 6,
+    unit: { vi: 'độ', en: 'degrees' },
+    label: { vi: 'Vĩ độ', en: 'Latitude' },
+    isInWorkbook: true,
+  },
+  longitude: {
+    type: 'decimal',
+    column: 'longitude',
+    decimals: 6,
+    unit: { vi: 'độ', en: 'degrees' },
+    label: { vi: 'Kinh độ', en: 'Longitude' },
     isInWorkbook: true,
   },
   note: {

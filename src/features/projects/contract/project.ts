@@ -1,8 +1,18 @@
 // A project as listed, shown and entered.
 import { z } from 'zod';
+import { RuleBasis } from '../../../kernel/dated-rule.ts';
 import { PersonRef } from '../../../kernel/figures.ts';
 import { inputShape, outputShape } from '../../../kernel/record-fields.ts';
 import { Day, Id, Instant, OptionalText, Text } from '../../../kernel/schemas.ts';
+import {
+  Decision,
+  DecisionFields,
+  DocumentRef,
+  NextDecision,
+  NextDecisionFields,
+  Overrun,
+  SourceShare,
+} from './decisions.ts';
 import { projectFields } from './fields.ts';
 
 export const PROJECT_KINDS = ['key_work', 'public_investment'] as const;
@@ -10,15 +20,23 @@ export type ProjectKind = (typeof PROJECT_KINDS)[number];
 export type InvestmentGroup = keyof typeof projectFields.group.options;
 export const INVESTMENT_GROUPS = Object.keys(projectFields.group.options) as InvestmentGroup[];
 export const PROJECT_STATUSES = [
+  'idea',
+  'appraisal',
   'preparing',
   'approved',
+  'budgeted',
   'building',
   'finished',
+  'settled',
+  'closed',
   'paused',
   'stopped',
+  'rejected',
 ] as const;
 export type ProjectStatus = (typeof PROJECT_STATUSES)[number];
-/** Derived from dates. halted: paused or stopped, so that deadlines do not apply. */
+export const FINISHED_STATUSES: readonly ProjectStatus[] = ['finished', 'settled', 'closed'];
+export const HALTED_STATUSES: readonly ProjectStatus[] = ['paused', 'stopped', 'rejected'];
+/** Derived from dates. halted: paused, stopped or rejected, so that deadlines do not apply. */
 export const PROJECT_STANDINGS = ['behind', 'on_course', 'finished', 'halted'] as const;
 export type ProjectStanding = (typeof PROJECT_STANDINGS)[number];
 export const MILESTONE_STANDINGS = ['overdue', 'near', 'waiting', 'reached_late', 'reached'] as const;
@@ -32,6 +50,8 @@ export const Milestone = z.object({
   id: Id,
   name: z.string(),
   plannedOn: Day,
+  /** When it is now expected, where that differs from the plan. */
+  forecastOn: Day.nullable(),
   actualOn: Day.nullable(),
   note: z.string().nullable(),
   standing: z.enum(MILESTONE_STANDINGS),
@@ -53,6 +73,10 @@ export const ProjectHead = z.object({
   milestones: z.object({ all: z.number().int(), reached: z.number().int() }),
   /** The first milestone not reached. */
   next: z.object({ name: z.string(), plannedOn: Day }).nullable(),
+  /** Whether it is in the public list of projects. */
+  isPublic: z.boolean(),
+  /** `id` changes with every new photo. */
+  photo: z.object({ id: Id, alt: z.string() }).nullable(),
   illustrative: z.boolean(),
   revision: z.number().int(),
 });
@@ -66,10 +90,30 @@ export const FieldChange = z.object({
 });
 export type FieldChange = z.output<typeof FieldChange>;
 
+/** The group by the law in force on `day`: that of the policy decision, or else the start of the works. */
+export const ComputedGroup = z.object({
+  group: z.enum(INVESTMENT_GROUPS),
+  by: z.enum(['cost', 'field', 'national_capital', 'national_criterion']),
+  day: Day,
+  law: RuleBasis,
+});
+export type ComputedGroup = z.output<typeof ComputedGroup>;
+
 export const Project = ProjectHead.omit({ milestones: true }).extend({
   contributors: z.array(UnitRef),
   /** Null also where the caller may not see it. */
-  document: z.object({ id: Id, symbol: z.string().nullable(), title: z.string() }).nullable(),
+  document: DocumentRef.nullable(),
+  /** False where `group` was stated; it may then differ from `computedGroup`. */
+  isGroupComputed: z.boolean(),
+  computedGroup: ComputedGroup.nullable(),
+  sources: z.array(SourceShare),
+  /** Oldest first. */
+  decisions: z.array(Decision),
+  nextDecision: NextDecision.nullable(),
+  overrun: Overrun.nullable(),
+  targets: z.array(z.object({ id: Id, name: z.string(), period: z.string() })),
+  /** Those that the caller may see. */
+  documents: z.array(DocumentRef),
   note,
   milestones: z.array(Milestone),
   changes: z.array(
@@ -91,6 +135,8 @@ export const MilestoneFields = z.object({
   id: Id.nullish(),
   name: Text(300),
   plannedOn: Day,
+  /** Left out: the milestone keeps its forecast. */
+  forecastOn: Day.nullish(),
   actualOn: Day.nullish(),
   note: OptionalText(1000),
 });
@@ -107,6 +153,13 @@ export const ProjectFields = z.object({
   ...inputShape(projectFields),
   milestones: z.array(MilestoneFields).max(60).default([]),
   illustrative: z.boolean().default(false),
+  // A project keeps those of the following that are left out.
+  isPublic: z.boolean().optional(),
+  sources: z.array(SourceShare).max(20).optional(),
+  decisions: z.array(DecisionFields).max(60).optional(),
+  nextDecision: NextDecisionFields.nullish(),
+  targetIds: z.array(Id).max(30).optional(),
+  documentIds: z.array(Id).max(60).optional(),
 });
 export type ProjectFields = z.output<typeof ProjectFields>;
 

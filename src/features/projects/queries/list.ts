@@ -7,7 +7,11 @@ import { type Milestone, type ProjectFilter, type ProjectHead, projectFields } f
 import { milestoneStanding, projectStanding } from '../rules.ts';
 import { concerns, visibleTo } from './visibility.ts';
 
-const selectRows = ({ db, actor }: Context) =>
+/** One parameter for any number of ids. */
+export const isAmong = (column: string, ids: readonly string[]) =>
+  sql<boolean>`${sql.ref(column)} = any(${`{${ids.join(',')}}`}::text::uuid[])`;
+
+export const selectRows = ({ db, actor }: Context) =>
   db
     .selectFrom('project as p')
     .innerJoin('org_unit as u', 'u.id', 'p.owner_unit_id')
@@ -32,7 +36,7 @@ export const listMilestones = async (
   const rows = await db
     .selectFrom('project_milestone')
     .selectAll()
-    .where('project_id', 'in', projectIds)
+    .where(isAmong('project_id', projectIds))
     .orderBy('ordinal')
     .orderBy('id')
     .execute();
@@ -40,7 +44,7 @@ export const listMilestones = async (
     [...Map.groupBy(rows, (row) => row.project_id)].map(([projectId, of]) => [
       projectId,
       of.map((row) => {
-        const days = { plannedOn: row.planned_on, actualOn: row.actual_on };
+        const days = { plannedOn: row.planned_on, forecastOn: row.forecast_on, actualOn: row.actual_on };
         return { id: row.id, name: row.name, ...days, note: row.note, ...milestoneStanding(days, today) };
       }),
     ]),
@@ -62,18 +66,23 @@ export const toHead = (row: ProjectRow, milestones: readonly Milestone[], today:
     ...projectStanding({ status, endsOn: row.ends_on, milestones }, today),
     milestones: { all: milestones.length, reached: milestones.filter((one) => one.actualOn !== null).length },
     next: next ? { name: next.name, plannedOn: next.plannedOn } : null,
+    isPublic: row.is_public,
+    photo: row.photo_file_id ? { id: row.photo_file_id, alt: row.photo_alt ?? '' } : null,
     illustrative: row.illustrative,
     revision: row.revision,
   };
 };
 
+type Ranked = Pick<ProjectHead, 'daysLate' | 'next' | 'code'>;
+
 /** Most days late first, then by the next date. */
-const byPressure = (a: ProjectHead, b: ProjectHead): number =>
+export const byPressure = (a: Ranked, b: Ranked): number =>
   b.daysLate - a.daysLate ||
   (a.next?.plannedOn ?? '9999').localeCompare(b.next?.plannedOn ?? '9999') ||
   a.code.localeCompare(b.code);
 
-export const listHeads = async (ctx: Context, filter: ProjectFilter): Promise<ProjectHead[]> => {
+/** By every filter but the standing, which is derived. */
+export const selectMatching = (ctx: Context, filter: ProjectFilter) => {
   let query = selectRows(ctx);
   for (const word of fold(filter.q ?? '')
     .split(/\s+/)
@@ -83,7 +92,11 @@ export const listHeads = async (ctx: Context, filter: ProjectFilter): Promise<Pr
   if (filter.group) query = query.where('p.investment_group', '=', filter.group);
   if (filter.status) query = query.where('p.status', '=', filter.status);
   if (filter.unitId) query = query.where(concerns([filter.unitId]));
-  const rows = await query.orderBy('p.code').execute();
+  return query;
+};
+
+export const listHeads = async (ctx: Context, filter: ProjectFilter): Promise<ProjectHead[]> => {
+  const rows = await selectMatching(ctx, filter).orderBy('p.code').execute();
   const milestones = await listMilestones(
     ctx,
     rows.map((row) => row.id),

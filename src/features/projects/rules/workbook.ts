@@ -10,12 +10,18 @@ export const KIND_NAMES: Record<ProjectKind, Words> = {
   public_investment: { vi: 'Dự án đầu tư công', en: 'Public investment' },
 };
 export const STATUS_NAMES: Record<ProjectStatus, Words> = {
+  idea: { vi: 'Đề xuất', en: 'Proposed' },
+  appraisal: { vi: 'Đang thẩm định', en: 'Under appraisal' },
   preparing: { vi: 'Chuẩn bị đầu tư', en: 'In preparation' },
   approved: { vi: 'Đã phê duyệt', en: 'Approved' },
+  budgeted: { vi: 'Đã bố trí vốn', en: 'Budgeted' },
   building: { vi: 'Đang thi công', en: 'Under construction' },
   finished: { vi: 'Hoàn thành', en: 'Finished' },
+  settled: { vi: 'Đã quyết toán', en: 'Settled' },
+  closed: { vi: 'Đã tất toán', en: 'Closed' },
   paused: { vi: 'Tạm dừng', en: 'Paused' },
   stopped: { vi: 'Dừng hẳn', en: 'Stopped' },
+  rejected: { vi: 'Không được chấp thuận', en: 'Rejected' },
 };
 
 const OWN_COLUMNS = [
@@ -47,6 +53,7 @@ export const MILESTONE_COLUMNS = [
   { key: 'plannedOn', header: 'Kế hoạch', format: 'date' },
   { key: 'actualOn', header: 'Thực tế', format: 'date' },
   { key: 'note', header: 'Ghi chú' },
+  { key: 'forecastOn', header: 'Dự kiến', format: 'date' },
 ] as const;
 export type ProjectColumn = (typeof PROJECT_COLUMNS)[number]['key'];
 export type MilestoneColumn = (typeof MILESTONE_COLUMNS)[number]['key'];

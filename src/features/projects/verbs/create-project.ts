@@ -2,27 +2,14 @@ import { newId } from '../../../kernel/ids.ts';
 import type { Verb } from '../../slice.ts';
 import type { contract } from '../contract.ts';
 import { readProject } from '../queries/one.ts';
-import { checkFields, columnsOf, replaceParts } from './store-fields.ts';
+import { createFieldCheck, requireFreeCode } from './check-fields.ts';
+import { completeFields, storeProjects } from './store-fields.ts';
 
-export const createProject: Verb<typeof contract.createProject> = async (ctx, fields) => {
-  await checkFields(ctx, fields, null);
+export const createProject: Verb<typeof contract.createProject> = async (ctx, sent) => {
+  const fields = completeFields(sent, null);
+  await createFieldCheck(ctx)(fields, null);
+  await requireFreeCode(ctx, fields.code, null);
   const id = newId();
-  await ctx.db
-    .insertInto('project')
-    .values({
-      body_id: ctx.body.id,
-      id,
-      ...columnsOf(fields),
-      created_by: ctx.actor?.personId ?? null,
-      created_at: ctx.now,
-    })
-    .execute();
-  await replaceParts(ctx, id, fields);
-  ctx.record({
-    verb: 'projects.create',
-    objectType: 'project',
-    objectId: id,
-    data: { code: fields.code, name: fields.name, ownerUnitId: fields.ownerUnitId },
-  });
+  await storeProjects(ctx, [{ id, fields, before: null }]);
   return readProject(ctx, id);
 };

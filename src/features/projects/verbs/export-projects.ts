@@ -3,14 +3,14 @@ import { toCells } from '../../../kernel/field-cells.ts';
 import { contentTypeOf } from '../../documents/index.ts';
 import { selectUnits } from '../../people/index.ts';
 import type { Verb } from '../../slice.ts';
-import { type contract, type Project, projectFields } from '../contract.ts';
-import { listHeads } from '../queries/list.ts';
-import { readProject } from '../queries/one.ts';
+import { type contract, projectFields } from '../contract.ts';
+import { type ProjectDetails, readStoredProjects } from '../queries/details.ts';
+import { byPressure, selectMatching } from '../queries/list.ts';
 import { KIND_NAMES, MILESTONE_COLUMNS, PROJECT_COLUMNS, STATUS_NAMES } from '../rules.ts';
 
 const SHEETS = { projects: 'Công trình, dự án', milestones: 'Mốc tiến độ' };
 
-const rowOf = (project: Project, codeOf: ReadonlyMap<string, string>) => ({
+const rowOf = (project: ProjectDetails, codeOf: ReadonlyMap<string, string>) => ({
   code: project.code,
   name: project.name,
   kind: KIND_NAMES[project.kind].vi,
@@ -23,8 +23,11 @@ const rowOf = (project: Project, codeOf: ReadonlyMap<string, string>) => ({
 
 export const exportProjects: Verb<typeof contract.exportProjects> = async (ctx, filter) => {
   const codeOf = new Map((await selectUnits(ctx.db)).map((unit) => [unit.id, unit.code]));
-  const projects: Project[] = [];
-  for (const head of await listHeads(ctx, filter)) projects.push(await readProject(ctx, head.id));
+  const stored = await readStoredProjects(ctx, await selectMatching(ctx, filter).execute());
+  const projects = stored
+    .map(({ project }) => project)
+    .filter(({ standing }) => !filter.standing || standing === filter.standing)
+    .sort(byPressure);
   return {
     fileName: 'cong-trinh-du-an.xlsx',
     contentType: contentTypeOf('xlsx'),
@@ -40,10 +43,11 @@ export const exportProjects: Verb<typeof contract.exportProjects> = async (ctx, 
           name: SHEETS.milestones,
           columns: [...MILESTONE_COLUMNS],
           rows: projects.flatMap(({ code, milestones }) =>
-            milestones.map(({ name, plannedOn, actualOn, note }) => ({
+            milestones.map(({ name, plannedOn, forecastOn, actualOn, note }) => ({
               code,
               name,
               plannedOn,
+              forecastOn,
               actualOn,
               note,
             })),

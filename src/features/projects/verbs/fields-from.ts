@@ -5,13 +5,14 @@ import { fold, foldLabel } from '../../../kernel/folding.ts';
 import { invalidField } from '../../../kernel/problem.ts';
 import type { Context } from '../../../store/context.ts';
 import { findDocumentsBySymbol, readerOf, SEES_ALL } from '../../documents/index.ts';
-import { type Project, projectFields } from '../contract.ts';
+import { projectFields } from '../contract.ts';
+import type { ProjectDetails } from '../queries/details.ts';
 import { KIND_NAMES, type MilestoneColumn, type ProjectColumn, STATUS_NAMES } from '../rules.ts';
 
 export type ProjectRow = HeadedRow<ProjectColumn>;
 export type MilestoneRow = HeadedRow<MilestoneColumn>;
 
-export type Book = { idOf: ReadonlyMap<string, string> };
+type Book = { idOf: ReadonlyMap<string, string> };
 
 const readUnit = ({ idOf }: Book, field: string, code: string): string => {
   const id = idOf.get(foldLabel(code));
@@ -23,7 +24,11 @@ const readUnit = ({ idOf }: Book, field: string, code: string): string => {
   return id;
 };
 
-const readDecision = async (ctx: Context, symbol: string, before: Project | null): Promise<string | null> => {
+const readDecision = async (
+  ctx: Context,
+  symbol: string,
+  before: ProjectDetails | null,
+): Promise<string | null> => {
   if (!symbol) return null;
   if (before?.document?.symbol === symbol) return before.document.id;
   const [found] = await findDocumentsBySymbol(ctx.db, ctx.actor ? readerOf(ctx) : SEES_ALL, [symbol]);
@@ -43,7 +48,7 @@ export const fieldsFrom = async (
   ctx: Context,
   { values: cells, numeric }: ProjectRow,
   own: readonly MilestoneRow[],
-  { before, book }: { before: Project | null; book: Book },
+  { before, book }: { before: ProjectDetails | null; book: Book },
 ) => ({
   // The code can be typed in other letter case.
   code: before?.code ?? cells.code,
@@ -76,6 +81,7 @@ export const fieldsFrom = async (
         id: before?.milestones.find(({ name }) => fold(name) === fold(values.name ?? ''))?.id ?? null,
         name: values.name ?? '',
         plannedOn: readDay('plannedOn', values.plannedOn ?? '') ?? '',
+        forecastOn: values.forecastOn === null ? undefined : readDay('forecastOn', values.forecastOn),
         actualOn: readDay('actualOn', values.actualOn ?? ''),
         note: values.note,
       }))

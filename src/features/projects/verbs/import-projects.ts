@@ -5,21 +5,17 @@ import { readHeadedRows, readSheets } from '../../../formats/read/index.ts';
 import { foldLabel } from '../../../kernel/folding.ts';
 import { locateError } from '../../../kernel/import-errors.ts';
 import { type FieldError, invalidField } from '../../../kernel/problem.ts';
-import type { Context } from '../../../store/context.ts';
-import { importRecords } from '../../import-records.ts';
 import { selectUnits } from '../../people/index.ts';
 import type { PreparationsOf, Verb } from '../../slice.ts';
-import { type contract, ProjectFields } from '../contract.ts';
-import { readProject } from '../queries/one.ts';
+import type { contract } from '../contract.ts';
 import { MILESTONE_COLUMNS, PROJECT_COLUMNS } from '../rules.ts';
-import { createProject } from './create-project.ts';
-import { type Book, fieldsFrom, type MilestoneRow, type ProjectRow } from './fields-from.ts';
-import { updateProject } from './update-project.ts';
+import { fieldsFrom, type MilestoneRow, type ProjectRow } from './fields-from.ts';
+import { saveProjectsFrom } from './save-projects.ts';
 
 type Tables = { projects: ProjectRow[]; milestones: MilestoneRow[] };
 type Upload = { file: { fileName: string; bytes: Uint8Array }; reason: string | null; tables?: Tables };
 
-const MAX_ROWS = 2000;
+const MAX_ROWS = 5000;
 
 const readFile = async ({ bytes }: Upload['file']): Promise<Tables> => {
   try {
@@ -43,40 +39,6 @@ const readFile = async ({ bytes }: Upload['file']): Promise<Tables> => {
 
 const codeOf = ({ values }: ProjectRow | MilestoneRow): string => (values.code ?? '').toLowerCase();
 
-const importRow = async (
-  ctx: Context,
-  row: ProjectRow,
-  { own, book, reason }: { own: readonly MilestoneRow[]; book: Book; reason: string },
-) => {
-  const code = row.values.code ?? '';
-  const known = await ctx.db
-    .selectFrom('project')
-    .select('id')
-    .where(({ fn }) => fn<string>('lower', ['code']), '=', code.toLowerCase())
-    .orderBy((eb) => eb('code', '=', code), 'desc')
-    .executeTakeFirst();
-  const before = known ? await readProject(ctx, known.id) : null;
-  const read = ProjectFields.safeParse(await fieldsFrom(ctx, row, own, { before, book }));
-  if (!read.success) {
-    const [issue] = read.error.issues;
-    throw invalidField(String(issue?.path.at(-1)), 'wrong', {
-      vi: 'Ô này thiếu hoặc chưa đúng',
-      en: 'This cell is missing or wrong',
-    });
-  }
-  if (!before) {
-    await createProject(ctx, read.data);
-    return 'created';
-  }
-  const after = await updateProject(ctx, {
-    ...read.data,
-    id: before.id,
-    expectedRevision: before.revision,
-    reason,
-  });
-  return after.revision === before.revision ? 'unchanged' : 'updated';
-};
-
 export const importProjects: Verb<typeof contract.importProjects> = async (
   ctx,
   { file, reason, tables }: Upload,
@@ -88,21 +50,19 @@ export const importProjects: Verb<typeof contract.importProjects> = async (
   const strays = milestones
     .filter((row) => !codes.has(codeOf(row)))
     .map(({ row, values }) => ({ row, error: noProject(values.name ?? '', values.code ?? '') }));
-  return importRecords(
+  const saved = await saveProjectsFrom(
     ctx,
-    projects,
-    (row) =>
-      importRow(ctx, row, {
-        own: ownOf.get(codeOf(row)) ?? [],
-        book,
-        reason: reason ?? `Nhập từ tệp ${file.fileName}`,
-      }),
+    projects.map((cells) => ({ cells, row: cells.row, code: cells.values.code ?? '' })),
+    ({ cells }, before) =>
+      fieldsFrom(ctx, cells, ownOf.get(codeOf(cells)) ?? [], { before: before?.project ?? null, book }),
     {
-      list: 'rows',
-      numberOf: ({ row }) => row,
+      reason: reason ?? `Nhập từ tệp ${file.fileName}`,
       errors: strays.map(({ row, error }) => locateError(error, 'rows', { index: 0, number: row })),
     },
   );
+  const count = (outcome: (typeof saved)[number]['outcome']) =>
+    saved.filter((one) => one.outcome === outcome).length;
+  return { created: count('created'), updated: count('updated'), unchanged: count('unchanged') };
 };
 
 const noProject = (name: string, code: string): FieldError => ({

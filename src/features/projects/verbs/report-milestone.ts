@@ -1,32 +1,36 @@
-// The responsible unit reports when a milestone was reached.
+// The responsible unit reports when a milestone was reached, or when it is expected.
 import { notAllowed, notFound } from '../../../kernel/problem.ts';
 import { mayForUnit } from '../../../store/context.ts';
 import type { Verb } from '../../slice.ts';
 import type { contract } from '../contract.ts';
-import { getProjectRow, readProject } from '../queries/one.ts';
-import { requireRevision, saveChange } from './save-change.ts';
-import { requirePastDay } from './store-fields.ts';
+import { readProject, readStoredProject } from '../queries/one.ts';
+import { requirePastDay } from './check-fields.ts';
+import { requireRevision, saveChanges } from './save-change.ts';
 
 export const reportMilestone: Verb<typeof contract.reportMilestone> = async (
   ctx,
-  { id, milestoneId, expectedRevision, actualOn, note },
+  { id, milestoneId, expectedRevision, actualOn, forecastOn, note },
 ) => {
-  const row = await getProjectRow(ctx, id, true);
-  if (!mayForUnit(ctx, 'projects.report', row.owner_unit_id))
+  const { project: before } = await readStoredProject(ctx, id, true);
+  if (!mayForUnit(ctx, 'projects.report', before.ownerUnit.id))
     throw notAllowed('other_unit', {
       vi: 'Công trình này do đơn vị khác phụ trách',
       en: 'Another unit answers for this project',
     });
-  requireRevision(row, expectedRevision);
+  requireRevision(before, expectedRevision);
   requirePastDay(ctx, 'actualOn', actualOn);
-  const before = await readProject(ctx, id);
   const milestone = before.milestones.find((one) => one.id === milestoneId);
   if (!milestone) throw notFound({ vi: 'mốc tiến độ này', en: 'milestone' });
   await ctx.db
     .updateTable('project_milestone')
-    .set({ actual_on: actualOn, note: note ?? milestone.note })
+    .set({
+      actual_on: actualOn,
+      forecast_on: forecastOn === undefined ? milestone.forecastOn : forecastOn,
+      note: note ?? milestone.note,
+    })
     .where('project_id', '=', id)
     .where('id', '=', milestoneId)
     .execute();
-  return saveChange(ctx, before, note ?? milestone.name, 'projects.reach_milestone');
+  await saveChanges(ctx, [before], note ?? milestone.name, 'projects.reach_milestone');
+  return readProject(ctx, id);
 };

@@ -1,10 +1,11 @@
 import { newId } from '../../../kernel/ids.ts';
 import { Problem } from '../../../kernel/problem.ts';
 import type { Context } from '../../../store/context.ts';
-import type { Project } from '../contract.ts';
-import { readProject } from '../queries/one.ts';
+import { type ProjectDetails, readStoredProjects } from '../queries/details.ts';
+import { isAmong, selectRows } from '../queries/list.ts';
 import { compareFields } from '../rules.ts';
 import { displayedFields } from './displayed-fields.ts';
+import { insertRows } from './store-fields.ts';
 
 export const requireRevision = (row: { revision: number }, expected: number): void => {
   if (row.revision !== expected)
@@ -14,38 +15,47 @@ export const requireRevision = (row: { revision: number }, expected: number): vo
     });
 };
 
-/** Stores the previous and new values of the changed fields with the reason, or nothing when no field differs. */
-export const saveChange = async (
+/**
+ * Stores the previous and new values of the changed fields with the reason, and returns the ids of the projects in
+ * which a field differs.
+ */
+export const saveChanges = async (
   ctx: Context,
-  before: Project,
+  befores: readonly ProjectDetails[],
   reason: string,
-  verb: 'projects.change' | 'projects.reach_milestone',
-): Promise<Project> => {
-  const after = await readProject(ctx, before.id);
-  const changes = compareFields(displayedFields(before), displayedFields(after));
-  if (!changes.length) return after;
+  verb: 'projects.change' | 'projects.reach_milestone' = 'projects.change',
+): Promise<Set<string>> => {
+  if (!befores.length) return new Set();
+  const shown = new Map(befores.map((before) => [before.id, displayedFields(before)]));
+  const rows = await selectRows(ctx)
+    .where(isAmong('p.id', [...shown.keys()]))
+    .orderBy('p.code')
+    .execute();
+  const changed = (await readStoredProjects(ctx, rows))
+    .map(({ project }) => ({
+      project,
+      changes: compareFields(shown.get(project.id) ?? {}, displayedFields(project)),
+    }))
+    .filter(({ changes }) => changes.length);
+  const ids = changed.map(({ project }) => project.id);
+  if (!ids.length) return new Set();
   await ctx.db
     .updateTable('project')
-    .set({ revision: before.revision + 1 })
-    .where('id', '=', before.id)
+    .set((eb) => ({ revision: eb('revision', '+', 1) }))
+    .where(isAmong('id', ids))
     .execute();
-  await ctx.db
-    .insertInto('project_change')
-    .values({
-      body_id: ctx.body.id,
-      id: newId(),
-      project_id: before.id,
-      reason,
-      changes: JSON.stringify(changes),
-      made_by: ctx.actor?.personId ?? null,
-      made_at: ctx.now,
-    })
-    .execute();
-  ctx.record({
-    verb,
-    objectType: 'project',
-    objectId: before.id,
-    data: { code: after.code, name: after.name, reason, fields: changes.map((one) => one.field) },
-  });
-  return readProject(ctx, before.id);
+  const made = { body_id: ctx.body.id, reason, made_by: ctx.actor?.personId ?? null, made_at: ctx.now };
+  await insertRows(
+    ctx,
+    'project_change',
+    changed.map(({ project, changes }) => ({ ...made, id: newId(), project_id: project.id, changes })),
+  );
+  for (const { project, changes } of changed)
+    ctx.record({
+      verb,
+      objectType: 'project',
+      objectId: project.id,
+      data: { code: project.code, name: project.name, reason, fields: changes.map((one) => one.field) },
+    });
+  return new Set(ids);
 };

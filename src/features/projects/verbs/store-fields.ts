@@ -1,118 +1,195 @@
-// Validates the fields of a project and stores its contributors and milestones.
-import { decimal } from '../../../kernel/decimal.ts';
+// Writes projects with all their parts; the number of statements does not depend on the number of projects.
+import { type Insertable, sql } from 'kysely';
 import { fold } from '../../../kernel/folding.ts';
-import { localDay } from '../../../kernel/format.ts';
 import { newId } from '../../../kernel/ids.ts';
-import { invalidField } from '../../../kernel/problem.ts';
-import { textsIn, toColumns } from '../../../kernel/record-fields.ts';
+import { toColumns } from '../../../kernel/record-fields.ts';
 import type { Context } from '../../../store/context.ts';
-import { getDocumentRef, readerOf, refuseSecretWords, SEES_ALL } from '../../documents/index.ts';
-import { requireUnitOfToday } from '../../people/index.ts';
-import { type Project, type ProjectFields, projectFields } from '../contract.ts';
+import type { Database } from '../../../store/tables.ts';
+import { type ProjectFields, projectFields } from '../contract.ts';
+import type { StoredProject } from '../queries/details.ts';
+import { isAmong } from '../queries/list.ts';
+import { computeGroup } from '../rules.ts';
 
-const checkDays = (ctx: Context, { startsOn, endsOn, milestones }: ProjectFields): void => {
-  if (startsOn && endsOn && endsOn < startsOn)
-    throw invalidField('endsOn', 'before_start', {
-      vi: 'Ngày hoàn thành sớm hơn ngày khởi công',
-      en: 'The end is before the start',
-    });
-  for (const [at, one] of milestones.entries())
-    requirePastDay(ctx, `milestones.${at}.actualOn`, one.actualOn);
+export type ProjectWrite = { id: string; fields: ProjectFields; before: StoredProject | null };
+
+/** Fills in what the request left out, and keeps the links to documents that the caller may not see. */
+export const completeFields = (sent: ProjectFields, before: StoredProject | null): ProjectFields => {
+  const old = before?.fields;
+  const hidden = (id: string | null | undefined) =>
+    id && before?.hiddenDocumentIds.includes(id) ? id : null;
+  const decisions = (sent.decisions ?? old?.decisions ?? []).map((one) => ({
+    ...one,
+    documentId: one.documentId ?? hidden(old?.decisions?.find(({ id }) => id === one.id)?.documentId),
+  }));
+  const next = sent.nextDecision === undefined ? old?.nextDecision : sent.nextDecision;
+  const policyDayOf = (list: typeof sent.decisions = []) =>
+    list
+      .filter(({ kind }) => kind === 'policy')
+      .map(({ decidedOn }) => decidedOn)
+      .sort()[0];
+  const policyDay = policyDayOf(decisions);
+  // The day follows the recorded policy decision, unless another day was stated.
+  const followsPolicy = policyDay && (!sent.decidedOn || sent.decidedOn === policyDayOf(old?.decisions));
+  return {
+    ...sent,
+    documentId: sent.documentId ?? hidden(old?.documentId),
+    decidedOn: followsPolicy ? policyDay : (sent.decidedOn ?? null),
+    milestones: sent.milestones.map((one) => ({
+      ...one,
+      forecastOn:
+        one.forecastOn === undefined
+          ? (old?.milestones.find(({ id }) => id === one.id)?.forecastOn ?? null)
+          : one.forecastOn,
+    })),
+    isPublic: sent.isPublic ?? old?.isPublic ?? false,
+    sources: sent.sources ?? old?.sources ?? [],
+    decisions,
+    nextDecision: next
+      ? { ...next, documentId: next.documentId ?? hidden(old?.nextDecision?.documentId) }
+      : null,
+    targetIds: [...new Set(sent.targetIds ?? old?.targetIds)],
+    documentIds: [
+      ...new Set([
+        ...(sent.documentIds ?? old?.documentIds ?? []),
+        ...(old?.documentIds?.filter(hidden) ?? []),
+      ]),
+    ],
+  };
 };
 
-export const requirePastDay = (ctx: Context, field: string, day: string | null | undefined): void => {
-  if (day && day > localDay(ctx.now))
-    throw invalidField(field, 'future', {
-      vi: 'Ngày thực tế chưa đến',
-      en: 'What has happened cannot lie ahead',
-    });
+/** A computed group that is sent back unchanged, as forms and workbooks do, does not become a stated one. */
+const groupColumnsOf = ({ fields, before }: ProjectWrite) => {
+  const isEcho = before?.project.isGroupComputed && fields.group === before.project.group;
+  if (fields.group && !isEcho) return { investment_group: fields.group, is_group_computed: false };
+  const group = computeGroup(fields)?.group ?? null;
+  return { investment_group: group, is_group_computed: group !== null };
 };
 
-/** Milestones are identified by their names, also in the workbook. */
-const checkNames = ({ milestones }: ProjectFields): void => {
-  const seen = new Set<string>();
-  for (const [at, { name }] of milestones.entries()) {
-    if (seen.has(fold(name)))
-      throw invalidField(`milestones.${at}.name`, 'twice', {
-        vi: `Mốc “${name}” có hai lần`,
-        en: `The milestone “${name}” is there twice`,
-      });
-    seen.add(fold(name));
-  }
+const columnsOf = (write: ProjectWrite) => {
+  const { fields } = write;
+  return {
+    code: fields.code,
+    name: fields.name,
+    folded: fold([fields.code, fields.name, fields.place, fields.investor].filter(Boolean).join(' ')),
+    kind: fields.kind,
+    owner_unit_id: fields.ownerUnitId,
+    document_id: fields.documentId ?? null,
+    status: fields.status,
+    ...toColumns(projectFields, fields),
+    ...groupColumnsOf(write),
+    is_public: fields.isPublic ?? false,
+    illustrative: fields.illustrative,
+  };
 };
 
-export const checkFields = async (
-  ctx: Context,
-  fields: ProjectFields,
-  before: Project | null,
+/** Hands out each id of the project's own parts once, and new ids for all others. */
+const idKeeper = (parts: readonly { id?: string | null | undefined }[] = []) => {
+  const free = new Set(parts.map(({ id }) => id));
+  return (id: string | null | undefined): string => (id && free.delete(id) ? id : newId());
+};
+
+const partRowsOf = (body_id: string, { id: project_id, fields, before }: ProjectWrite) => {
+  const key = { body_id, project_id };
+  const { nextDecision: next, sources = [], decisions = [], targetIds = [], documentIds = [] } = fields;
+  const [milestoneId, decisionId] = [idKeeper(before?.fields.milestones), idKeeper(before?.fields.decisions)];
+  return {
+    project_contributor: [...new Set(fields.contributorIds)]
+      .filter((id) => id !== fields.ownerUnitId)
+      .map((unit_id) => ({ ...key, unit_id })),
+    project_milestone: fields.milestones.map((one, at) => ({
+      ...key,
+      id: milestoneId(one.id),
+      ordinal: at + 1,
+      name: one.name,
+      planned_on: one.plannedOn,
+      forecast_on: one.forecastOn ?? null,
+      actual_on: one.actualOn ?? null,
+      note: one.note,
+    })),
+    project_source: sources.map((one) => ({ ...key, ...one })),
+    project_decision: decisions.map(({ id, decidedOn, documentId, ...one }) => ({
+      ...key,
+      ...one,
+      id: decisionId(id),
+      decided_on: decidedOn,
+      document_id: documentId ?? null,
+    })),
+    project_next_decision: (next ? [next] : []).map(({ dueOn, documentId, ...one }) => ({
+      ...key,
+      ...one,
+      due_on: dueOn ?? null,
+      document_id: documentId ?? null,
+    })),
+    project_link: [
+      ...targetIds.map((target_id) => ({ ...key, id: newId(), target_id, document_id: null })),
+      ...documentIds.map((document_id) => ({ ...key, id: newId(), target_id: null, document_id })),
+    ],
+  } satisfies { [Table in keyof Database]?: Record<keyof Insertable<Database[Table]>, unknown>[] };
+};
+
+const PART_TABLES = [
+  'project_contributor',
+  'project_milestone',
+  'project_source',
+  'project_decision',
+  'project_next_decision',
+  'project_link',
+] as const;
+
+/** The rows as one parameter, typed by the columns of the table. */
+const recordsOf = (table: keyof Database, rows: readonly object[]) =>
+  sql`jsonb_populate_recordset(null::${sql.table(table)}, ${JSON.stringify(rows)}::text::jsonb)`;
+const listOf = (columns: readonly string[], prefix = '') =>
+  sql.join(columns.map((name) => sql.ref(prefix + name)));
+
+/** All rows have the columns of the first. */
+export const insertRows = async (
+  { db }: Context,
+  table: keyof Database,
+  rows: readonly object[],
 ): Promise<void> => {
-  refuseSecretWords([fields.name, ...textsIn(projectFields, fields)]);
-  if (fields.ownerUnitId !== before?.ownerUnit.id)
-    await requireUnitOfToday(ctx, 'ownerUnitId', fields.ownerUnitId);
-  for (const [at, unitId] of fields.contributorIds.entries())
-    if (!before?.contributors.some((one) => one.id === unitId))
-      await requireUnitOfToday(ctx, `contributorIds.${at}`, unitId);
-  if (fields.documentId)
-    await getDocumentRef(ctx.db, ctx.actor ? readerOf(ctx) : SEES_ALL, fields.documentId);
-  if (fields.totalCost && decimal(fields.totalCost).isNegative())
-    throw invalidField('totalCost', 'negative', {
-      vi: 'Tổng mức đầu tư không thể âm',
-      en: 'A cost is not below 0',
-    });
-  checkDays(ctx, fields);
-  checkNames(fields);
-  const other = await ctx.db
-    .selectFrom('project')
-    .select('id')
-    .where('code', '=', fields.code)
-    .executeTakeFirst();
-  if (other && other.id !== before?.id)
-    throw invalidField('code', 'taken', {
-      vi: `Mã ${fields.code} đã dùng cho công trình, dự án khác`,
-      en: `Another project has the code ${fields.code}`,
-    });
+  if (!rows[0]) return;
+  const columns = listOf(Object.keys(rows[0]));
+  await sql`insert into ${sql.table(table)} (${columns}) select ${columns} from ${recordsOf(table, rows)}`.execute(
+    db,
+  );
 };
 
-export const columnsOf = (fields: ProjectFields) => ({
-  code: fields.code,
-  name: fields.name,
-  folded: fold([fields.code, fields.name, fields.place, fields.investor].filter(Boolean).join(' ')),
-  kind: fields.kind,
-  owner_unit_id: fields.ownerUnitId,
-  document_id: fields.documentId ?? null,
-  status: fields.status,
-  ...toColumns(projectFields, fields),
-  illustrative: fields.illustrative,
-});
+const updateRows = async (ctx: Context, writes: readonly ProjectWrite[]): Promise<void> => {
+  if (!writes[0]) return;
+  const columns = Object.keys(columnsOf(writes[0]));
+  const rows = writes.map((write) => ({ id: write.id, ...columnsOf(write) }));
+  await sql`update project p set (${listOf(columns)}) = (${listOf(columns, 'r.')})
+    from ${recordsOf('project', rows)} r where p.id = r.id`.execute(ctx.db);
+  const ids = writes.map(({ id }) => id);
+  for (const table of PART_TABLES) await ctx.db.deleteFrom(table).where(isAmong('project_id', ids)).execute();
+};
 
-export const replaceParts = async (ctx: Context, projectId: string, fields: ProjectFields): Promise<void> => {
-  const key = { body_id: ctx.body.id, project_id: projectId };
-  const kept = new Set(
-    (
-      await ctx.db.selectFrom('project_milestone').select('id').where('project_id', '=', projectId).execute()
-    ).map((row) => row.id),
+/** The fields are complete and checked. Records the event of each new project. */
+export const storeProjects = async (ctx: Context, writes: readonly ProjectWrite[]): Promise<void> => {
+  const created = writes.filter(({ before }) => !before);
+  const origin = { body_id: ctx.body.id, created_by: ctx.actor?.personId ?? null, created_at: ctx.now };
+  await updateRows(
+    ctx,
+    writes.filter(({ before }) => before),
   );
-  await ctx.db.deleteFrom('project_contributor').where('project_id', '=', projectId).execute();
-  await ctx.db.deleteFrom('project_milestone').where('project_id', '=', projectId).execute();
-  const units = [...new Set(fields.contributorIds)].filter((id) => id !== fields.ownerUnitId);
-  if (units.length)
-    await ctx.db
-      .insertInto('project_contributor')
-      .values(units.map((unit_id) => ({ ...key, unit_id })))
-      .execute();
-  if (fields.milestones.length)
-    await ctx.db
-      .insertInto('project_milestone')
-      .values(
-        fields.milestones.map((one, at) => ({
-          ...key,
-          id: one.id && kept.has(one.id) ? one.id : newId(),
-          ordinal: at + 1,
-          name: one.name,
-          planned_on: one.plannedOn,
-          actual_on: one.actualOn ?? null,
-          note: one.note,
-        })),
-      )
-      .execute();
+  await insertRows(
+    ctx,
+    'project',
+    created.map((write) => ({ id: write.id, ...origin, ...columnsOf(write) })),
+  );
+  const parts = writes.map((write) => partRowsOf(ctx.body.id, write));
+  for (const table of PART_TABLES)
+    await insertRows(
+      ctx,
+      table,
+      parts.flatMap((rows): object[] => rows[table]),
+    );
+  for (const { id, fields } of created)
+    ctx.record({
+      verb: 'projects.create',
+      objectType: 'project',
+      objectId: id,
+      data: { code: fields.code, name: fields.name, ownerUnitId: fields.ownerUnitId },
+    });
 };

@@ -1,18 +1,20 @@
 import type { Verb } from '../../slice.ts';
 import type { contract } from '../contract.ts';
-import { getProjectRow, readProject } from '../queries/one.ts';
-import { requireRevision, saveChange } from './save-change.ts';
-import { checkFields, columnsOf, replaceParts } from './store-fields.ts';
+import { readProject, readStoredProject } from '../queries/one.ts';
+import { createFieldCheck, requireFreeCode } from './check-fields.ts';
+import { requireRevision, saveChanges } from './save-change.ts';
+import { completeFields, storeProjects } from './store-fields.ts';
 
 export const updateProject: Verb<typeof contract.updateProject> = async (
   ctx,
-  { id, expectedRevision, reason, ...fields },
+  { id, expectedRevision, reason, ...sent },
 ) => {
-  const row = await getProjectRow(ctx, id, true);
-  requireRevision(row, expectedRevision);
-  const before = await readProject(ctx, id);
-  await checkFields(ctx, fields, before);
-  await ctx.db.updateTable('project').set(columnsOf(fields)).where('id', '=', id).execute();
-  await replaceParts(ctx, id, fields);
-  return saveChange(ctx, before, reason, 'projects.change');
+  const before = await readStoredProject(ctx, id, true);
+  requireRevision(before.project, expectedRevision);
+  const fields = completeFields(sent, before);
+  await createFieldCheck(ctx)(fields, before);
+  await requireFreeCode(ctx, fields.code, id);
+  await storeProjects(ctx, [{ id, fields, before }]);
+  await saveChanges(ctx, [before.project], reason);
+  return readProject(ctx, id);
 };
