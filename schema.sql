@@ -2247,6 +2247,124 @@ create policy body on dimension_member to plenum_app using ((body_id = ( SELECT 
 create policy owner on dimension_member to current_user using (true) with check (true);
 grant delete, insert, select, update on dimension_member to plenum_app;
 
+create table disbursement (
+  body_id uuid not null,
+  line_id uuid not null,
+  month integer not null,
+  version integer not null,
+  accepted numeric not null,
+  paid numeric not null,
+  advance numeric not null,
+  reason text,
+  document_id uuid,
+  reported_by uuid,
+  reported_at timestamp with time zone not null,
+  PRIMARY KEY (body_id, line_id, month, version),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, document_id) REFERENCES document(body_id, id),
+  FOREIGN KEY (body_id, line_id) REFERENCES capital_line(body_id, id),
+  FOREIGN KEY (body_id, reported_by) REFERENCES person(body_id, id),
+  CHECK (((month >= 1) AND (month <= 13))),
+  CHECK ((accepted >= (0)::numeric)),
+  CHECK ((advance <= paid)),
+  CHECK ((advance >= (0)::numeric)),
+  CHECK ((paid >= (0)::numeric))
+);
+CREATE INDEX disbursement_document ON public.disbursement USING btree (body_id, document_id);
+CREATE INDEX disbursement_reported_by ON public.disbursement USING btree (body_id, reported_by);
+alter table disbursement enable row level security;
+alter table disbursement force row level security;
+create policy body on disbursement to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on disbursement to current_user using (true) with check (true);
+grant delete, insert, select, update on disbursement to plenum_app;
+
+create table disbursement_publication (
+  body_id uuid not null,
+  id uuid not null,
+  plan_id uuid not null,
+  month integer not null,
+  summary jsonb not null,
+  projects jsonb not null,
+  published_by uuid,
+  published_at timestamp with time zone not null,
+  reopened_by uuid,
+  reopened_at timestamp with time zone,
+  reopen_reason text,
+  PRIMARY KEY (body_id, id),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, plan_id) REFERENCES capital_plan(body_id, id),
+  FOREIGN KEY (body_id, published_by) REFERENCES person(body_id, id),
+  FOREIGN KEY (body_id, reopened_by) REFERENCES person(body_id, id),
+  CHECK (((month >= 1) AND (month <= 13))),
+  CHECK (((reopened_at IS NULL) = (reopen_reason IS NULL)))
+);
+CREATE INDEX disbursement_publication_plan ON public.disbursement_publication USING btree (body_id, plan_id);
+CREATE INDEX disbursement_publication_published_by ON public.disbursement_publication USING btree (body_id, published_by);
+CREATE INDEX disbursement_publication_reopened_by ON public.disbursement_publication USING btree (body_id, reopened_by);
+CREATE UNIQUE INDEX disbursement_publication_month ON public.disbursement_publication USING btree (body_id, plan_id, month) WHERE (reopened_at IS NULL);
+alter table disbursement_publication enable row level security;
+alter table disbursement_publication force row level security;
+create policy body on disbursement_publication to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on disbursement_publication to current_user using (true) with check (true);
+grant delete, insert, select, update on disbursement_publication to plenum_app;
+
+create table disbursement_schedule (
+  body_id uuid not null,
+  plan_id uuid not null,
+  curve jsonb not null,
+  due_day integer not null,
+  PRIMARY KEY (body_id, plan_id),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, plan_id) REFERENCES capital_plan(body_id, id) ON DELETE CASCADE,
+  CHECK (((due_day >= 1) AND (due_day <= 28)))
+);
+alter table disbursement_schedule enable row level security;
+alter table disbursement_schedule force row level security;
+create policy body on disbursement_schedule to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on disbursement_schedule to current_user using (true) with check (true);
+grant delete, insert, select, update on disbursement_schedule to plenum_app;
+
+create table disbursement_series (
+  body_id uuid not null,
+  line_id uuid not null,
+  plan_id uuid not null,
+  versions integer[] not null default array_fill(0, ARRAY[13]),
+  accepted numeric[] not null default array_fill((0)::numeric, ARRAY[13]),
+  paid numeric[] not null default array_fill((0)::numeric, ARRAY[13]),
+  advance numeric[] not null default array_fill((0)::numeric, ARRAY[13]),
+  registered numeric[] not null default array_fill(NULL::numeric, ARRAY[13]),
+  PRIMARY KEY (body_id, line_id),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, line_id) REFERENCES capital_line(body_id, id) ON DELETE CASCADE,
+  FOREIGN KEY (body_id, plan_id) REFERENCES capital_plan(body_id, id) ON DELETE CASCADE
+);
+CREATE INDEX disbursement_series_plan ON public.disbursement_series USING btree (body_id, plan_id);
+alter table disbursement_series enable row level security;
+alter table disbursement_series force row level security;
+create policy body on disbursement_series to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on disbursement_series to current_user using (true) with check (true);
+grant delete, insert, select, update on disbursement_series to plenum_app;
+
+create table disbursement_statement (
+  body_id uuid not null,
+  plan_id uuid not null,
+  month integer not null,
+  issuer text not null,
+  document_id uuid,
+  totals jsonb not null,
+  PRIMARY KEY (body_id, plan_id, month),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, document_id) REFERENCES document(body_id, id),
+  FOREIGN KEY (body_id, plan_id) REFERENCES capital_plan(body_id, id) ON DELETE CASCADE,
+  CHECK (((month >= 1) AND (month <= 13)))
+);
+CREATE INDEX disbursement_statement_document ON public.disbursement_statement USING btree (body_id, document_id);
+alter table disbursement_statement enable row level security;
+alter table disbursement_statement force row level security;
+create policy body on disbursement_statement to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on disbursement_statement to current_user using (true) with check (true);
+grant delete, insert, select, update on disbursement_statement to plenum_app;
+
 create table discussion_group (
   body_id uuid not null,
   id uuid not null,

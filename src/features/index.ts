@@ -9,6 +9,7 @@ import { catalogue } from './catalogue/index.ts';
 import { conferencePapers } from './conference-papers/index.ts';
 import { conferences } from './conferences/index.ts';
 import { decisions } from './decisions/index.ts';
+import { disbursements } from './disbursements/index.ts';
 import { documentFigures } from './document-figures/index.ts';
 import { documents } from './documents/index.ts';
 import { exchange } from './exchange/index.ts';
@@ -61,6 +62,7 @@ export const slices: Slice[] = [
   yearPapers,
   projects,
   capitalPlans,
+  disbursements,
   programme,
   tasks,
   obstacles,

@@ -17,6 +17,7 @@ import * as cascade from './cascade/records.ts';
 import * as catalogue from './catalogue/records.ts';
 import * as conferencePapers from './conference-papers/records.ts';
 import * as conferences from './conferences/records.ts';
+import * as disbursements from './disbursements/records.ts';
 import * as documents from './documents/records.ts';
 import * as exchange from './exchange/records.ts';
 import * as forms from './forms/records.ts';
@@ -58,6 +59,7 @@ const SLICES = [
   audit,
   cascade,
   catalogue,
+  disbursements,
   exchange,
   forms,
   grading,

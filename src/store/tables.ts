@@ -40,6 +40,11 @@ export type Database = {
   declared_rating: DeclaredRatingTable;
   dimension: DimensionTable;
   dimension_member: DimensionMemberTable;
+  disbursement: DisbursementTable;
+  disbursement_publication: DisbursementPublicationTable;
+  disbursement_schedule: DisbursementScheduleTable;
+  disbursement_series: DisbursementSeriesTable;
+  disbursement_statement: DisbursementStatementTable;
   discussion_group: DiscussionGroupTable;
   discussion_member: DiscussionMemberTable;
   document: DocumentTable;
@@ -667,6 +672,61 @@ type DimensionMemberTable = {
   code: string;
   name_vi: string;
   name_en: string | null;
+};
+
+type DisbursementTable = {
+  body_id: string;
+  line_id: string;
+  month: number;
+  version: number;
+  accepted: string;
+  paid: string;
+  advance: string;
+  reason: string | null;
+  document_id: string | null;
+  reported_by: string | null;
+  reported_at: string;
+};
+
+type DisbursementPublicationTable = {
+  body_id: string;
+  id: string;
+  plan_id: string;
+  month: number;
+  summary: unknown;
+  projects: unknown;
+  published_by: string | null;
+  published_at: string;
+  reopened_by: string | null;
+  reopened_at: string | null;
+  reopen_reason: string | null;
+};
+
+type DisbursementScheduleTable = {
+  body_id: string;
+  plan_id: string;
+  curve: unknown;
+  due_day: number;
+};
+
+type DisbursementSeriesTable = {
+  body_id: string;
+  line_id: string;
+  plan_id: string;
+  versions: Generated<number[]>;
+  accepted: Generated<unknown>;
+  paid: Generated<unknown>;
+  advance: Generated<unknown>;
+  registered: Generated<unknown>;
+};
+
+type DisbursementStatementTable = {
+  body_id: string;
+  plan_id: string;
+  month: number;
+  issuer: string;
+  document_id: string | null;
+  totals: unknown;
 };
 
 type DiscussionGroupTable = {

@@ -1,0 +1,1 @@
+export { formatMonth, lastEndedMonth, MONTHS, monthEndsOn } from './rules/calendar.ts';
