@@ -7,6 +7,8 @@ import { addPersonWithSignIn, createBody } from '../../src/features/people/index
 import type { Store } from '../../src/store/connect.ts';
 import { makeSeeder } from '../seeder.ts';
 import { seedStage } from './conference/index.ts';
+import { seedCapital } from './investment/seed-capital.ts';
+import { seedProjects } from './investment/seed-projects.ts';
 import { DEMO_PASSWORD, DEMO_SLUG, emailOf, PEOPLE } from './people.ts';
 import { seedAnnouncement, seedSubmittedAnnouncement } from './seed-announcement.ts';
 import { seedCascade } from './seed-cascade.ts';
@@ -25,7 +27,6 @@ import { seedMonths } from './seed-months.ts';
 import { seedNextConference } from './seed-next-conference.ts';
 import { seedPlans } from './seed-plans.ts';
 import { seedProgramme } from './seed-programme.ts';
-import { seedProjects } from './seed-projects.ts';
 import { seedReading } from './seed-reading.ts';
 import { seedReports } from './seed-reports.ts';
 import { seedRounds } from './seed-rounds.ts';
@@ -114,8 +115,9 @@ export const loadBenTre = async (store: Store, onStep: Progress = () => {}): Pro
   await seedRounds(seeder, units);
   onStep('cụ thể hóa nghị quyết');
   await seedCascade(seeder, ids);
-  onStep('công trình trọng điểm, nhiệm vụ năm 2022 và những tuần này');
+  onStep('đầu tư công, nhiệm vụ năm 2022 và những tuần này');
   const projects = await seedProjects(seeder, units);
+  await seedCapital(seeder, projects);
   await seedTasks(seeder, { ...ids, projects });
   await seedTasksNow(seeder, ids);
   await seedStage('closed', seeder, conference);

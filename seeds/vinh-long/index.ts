@@ -9,6 +9,7 @@ import { makeSeeder, type Seeder } from '../seeder.ts';
 import { PEOPLE_VINH_LONG, SLUG_VINH_LONG } from './people.ts';
 import { seedAreas } from './seed-areas.ts';
 import { seedFiguresAfter, seedFiguresBefore, seedIndicators, seedResolution } from './seed-figures.ts';
+import { seedInvestment } from './seed-investment.ts';
 import { seedPlans } from './seed-plans.ts';
 import { AGENCIES, LAW, MERGED_ON, NEW_PROVINCE, newUnits, oldUnits, PROVINCES, ROOT } from './units.ts';
 
@@ -51,6 +52,7 @@ export const loadVinhLong = async (store: Store): Promise<{ units: Map<string, s
   await seedFiguresAfter(seeder, ids, after, moves, old);
   await seedResolution(seeder, ids);
   await seedPlans(seeder, ids, after, moves, old);
+  await seedInvestment(seeder, units);
   return { units };
 };
 
