@@ -15,6 +15,7 @@ import { contract as tasks } from '../../src/features/tasks/contract.ts';
 import { hasLabel } from '../../src/kernel/field-labels.ts';
 import { newId } from '../../src/kernel/ids.ts';
 import { openTestApp, type World } from '../harness/index.ts';
+import { DISBURSEMENT_FORMS } from './disbursement-cases.ts';
 import { STEERING_FORMS } from './steering-forms.ts';
 
 /** Saves that need no protection, each with its reason. */
@@ -261,6 +262,7 @@ const FORMS: Record<string, (world: World) => Promise<Form>> = {
     };
   },
   ...STEERING_FORMS,
+  ...DISBURSEMENT_FORMS,
   'tasks.updateTask': async (world) => {
     const opened = { title: 'Rà soát', leadUnitId: world.unit.STC, product: 'Báo cáo' };
     const { body } = await world.call('nga', tasks.createTask, opened);

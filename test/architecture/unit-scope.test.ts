@@ -14,6 +14,7 @@ import { contract as tasks } from '../../src/features/tasks/contract.ts';
 import { RIGHTS, ROLES } from '../../src/kernel/rights.ts';
 import { openTestApp, type PersonName, type UnitCode, type World } from '../harness/index.ts';
 import { OBSTACLE, raiseObstacle } from '../harness/obstacle.ts';
+import { DISBURSEMENT_ATTEMPTS } from './disbursement-cases.ts';
 
 const { newWorld } = await openTestApp();
 
@@ -112,6 +113,7 @@ const ATTEMPTS: Record<string, (world: World, who: PersonName, unit: UnitCode) =
     const sent = { id, expectedRevision: revision, state: 'submitted' as const };
     return (await world.call(who, programme.reportProgrammeItem, sent)).status === 200;
   },
+  ...DISBURSEMENT_ATTEMPTS,
   'projects.reportMilestone': async (world, who, unit) => {
     const { body } = await world.call('nga', projects.createProject, {
       code: 'CT-01',

@@ -1,9 +1,21 @@
 import { slice } from '../slice.ts';
 import { contract } from './contract.ts';
+import { edits } from './edits.ts';
+import { remindOfDisbursements } from './verbs/reminders.ts';
 import { verbs } from './verbs.ts';
 
+export { listOwedDisbursements } from './queries/owed.ts';
 export { findPublishedDisbursement, listPublishedMonths } from './queries/publications.ts';
+export { listMoveProposals } from './verbs/list-move-proposals.ts';
+export { getDisbursementReconciliation, publishDisbursement } from './verbs/publication.ts';
 export { registerDisbursements } from './verbs/register-disbursements.ts';
 export { listDisbursementFindings, reportDisbursements } from './verbs/report-disbursements.ts';
+export { saveDisbursementStatement } from './verbs/statements.ts';
 export { getDisbursementSummary, readDisbursementYear } from './verbs/summary.ts';
-export const disbursements = slice({ name: 'disbursements', contract, verbs });
+export const disbursements = slice({
+  name: 'disbursements',
+  contract,
+  verbs,
+  edits,
+  remind: remindOfDisbursements,
+});

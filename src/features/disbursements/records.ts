@@ -5,7 +5,7 @@ export const records = {
     name: { vi: 'số liệu giải ngân', en: 'disbursement' },
     plural: { vi: 'Giải ngân', en: 'Disbursement' },
     read: 'investment.read',
-    shownIn: ['/api/disbursements', '/api/capital-plans', '/api/projects'],
+    shownIn: ['/api/disbursements', '/api/capital-plans', '/api/projects', '/api/inbox', '/api/notices'],
     isApartFromFigures: true,
   },
 } as const satisfies RecordKinds;
@@ -23,5 +23,25 @@ export const events = {
   'disbursements.register': {
     vi: 'đăng ký giải ngân năm {year} cho {lines} dòng vốn',
     en: 'registered the monthly amounts of {lines} lines for {year}',
+  },
+  'disbursements.set_schedule': {
+    vi: 'sửa tiến độ giải ngân dự kiến năm {year}',
+    en: 'changed the expected disbursement curve of {year}',
+  },
+  'disbursements.save_statement': {
+    vi: 'ghi số đối chiếu giải ngân tháng {month} của {issuer}',
+    en: 'recorded the control totals of {issuer} for {month}',
+  },
+  'disbursements.remove_statement': {
+    vi: 'xóa số đối chiếu giải ngân tháng {month}',
+    en: 'removed the control totals for {month}',
+  },
+  'disbursements.publish': {
+    vi: 'công bố số liệu giải ngân tháng {month}',
+    en: 'published the disbursement of {month}',
+  },
+  'disbursements.reopen': {
+    vi: 'mở lại số liệu giải ngân từ tháng {month}, vì {reason}',
+    en: 'reopened the disbursement from {month}, because {reason}',
   },
 } as const satisfies EventWords;

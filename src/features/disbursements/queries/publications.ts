@@ -1,6 +1,6 @@
 import type { Kysely } from 'kysely';
 import type { Database } from '../../../store/tables.ts';
-import type { ProjectFigures, Summary } from '../contract.ts';
+import type { ProjectFigures, Reconciliation, Summary } from '../contract.ts';
 
 type Db = Kysely<Database>;
 
@@ -34,3 +34,17 @@ export const findPublishedDisbursement = async (
     .executeTakeFirst();
   return (row as PublishedDisbursement | undefined) ?? null;
 };
+
+export const selectPublications = (db: Db, planId: string): Promise<Reconciliation['publications']> =>
+  db
+    .selectFrom('disbursement_publication as b')
+    .leftJoin('person as publisher', 'publisher.id', 'b.published_by')
+    .leftJoin('person as reopener', 'reopener.id', 'b.reopened_by')
+    .select(['b.id', 'b.month', 'b.published_at as publishedAt', 'publisher.name as publishedBy'])
+    .select(['b.reopened_at as reopenedAt', 'reopener.name as reopenedBy', 'b.reopen_reason as reopenReason'])
+    .where('b.plan_id', '=', planId)
+    .orderBy('b.id', 'desc')
+    .execute();
+
+export const selectFrozenThrough = async (db: Db, planId: string): Promise<number> =>
+  (await fromPublished(db).select('b.month').where('b.plan_id', '=', planId).executeTakeFirst())?.month ?? 0;

@@ -104,7 +104,7 @@ export const storeSeries = async (ctx: Context, lines: readonly StoredLine[]): P
       paid = excluded.paid, advance = excluded.advance, registered = excluded.registered`.execute(ctx.db);
 };
 
-const inMillions = ({ accepted, paid, advance }: MonthFigures) => ({
+export const formatFigures = ({ accepted, paid, advance }: MonthFigures) => ({
   accepted: toMillions(accepted),
   paid: toMillions(paid),
   advance: toMillions(advance),
@@ -114,7 +114,7 @@ export const copyLatestToLines = async (db: Db, lines: readonly StoredLine[]): P
   const rows = lines.map(({ id, series }) => ({
     id,
     month: series.findLastIndex(({ version }) => version > 0) + 1,
-    ...inMillions(itemAt(series, -1)),
+    ...formatFigures(itemAt(series, -1)),
   }));
   await sql`
     update capital_line l set accepted = r.accepted, paid = r.paid, advance = r.advance, reported_month = r.month
@@ -133,7 +133,7 @@ export const insertVersions = async (
       month: entry.month,
       version: figures.version,
       reason: entry.reason,
-      ...inMillions(figures),
+      ...formatFigures(figures),
     })),
   );
   await sql`

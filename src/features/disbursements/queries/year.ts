@@ -192,3 +192,10 @@ export const selectCumulative = async (ctx: Context, planId: string): Promise<Do
     .executeTakeFirstOrThrow();
   return parseAmounts(paid).map((amount) => amount ?? 0n);
 };
+
+/** Waits for reports and changes of the plan that are under way, and holds back new ones. */
+export const lockYearPlan = async (db: Db, year: number): Promise<YearPlan> => {
+  const plan = await getYearPlan(db, year);
+  await db.selectFrom('capital_plan').select('id').where('id', '=', plan.id).forNoKeyUpdate().execute();
+  return plan;
+};

@@ -2,7 +2,6 @@
 import { type DatedRule, findRuleOn } from '../../../kernel/dated-rule.ts';
 import type { DecimalString } from '../../../kernel/decimal.ts';
 import { firstOf } from '../../../kernel/must-get.ts';
-import type { Words } from '../../../kernel/problem.ts';
 import { LAST_MONTH } from '../contract/figures.ts';
 
 export const MONTHS = Array.from({ length: LAST_MONTH }, (_, index) => index + 1);
@@ -24,11 +23,6 @@ export const lastEndedMonth = (year: number, day: string): number =>
 /** "11/2021"; month 13 of 2021 is "1/2022". */
 export const formatMonth = (year: number, month: number): string =>
   month === LAST_MONTH ? `1/${year + 1}` : `${month}/${year}`;
-
-export const nameMonth = (year: number, month: number): Words => ({
-  vi: `tháng ${formatMonth(year, month)}`,
-  en: formatMonth(year, month),
-});
 
 /** The last months, counted from January of the plan's year, for paying, paying a carry-over and dividing capital. */
 type Deadlines = { payment: number; carryOver: number; division: number };

@@ -1,6 +1,9 @@
 // Amounts as whole đồng. A year has thousands of lines, and bigint adds them many times faster than Decimal.
 import type { DecimalString } from '../../../kernel/decimal.ts';
 
+import { formatDecimal } from '../../../kernel/format.ts';
+import type { Lang } from '../../../kernel/problem.ts';
+
 export type Dong = bigint;
 
 const scale = (text: DecimalString, decimals: number): bigint => {
@@ -17,6 +20,9 @@ const unscale = (value: bigint, decimals: number): DecimalString => {
 
 export const toDong = (millions: DecimalString): Dong => scale(millions, 6);
 export const toMillions = (dong: Dong): DecimalString => unscale(dong, 6);
+
+export const inMillions = (amount: Dong, lang: Lang): string =>
+  `${formatDecimal(toMillions(amount), lang)} ${lang === 'vi' ? 'triệu đồng' : 'million đồng'}`;
 
 /** A share in millionths, which is a percentage with four decimals. */
 export type Share = bigint;

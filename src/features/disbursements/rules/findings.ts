@@ -1,15 +1,15 @@
 // Applies reported figures to the series of their line, and finds what is wrong with them.
-import { formatDay, formatDecimal } from '../../../kernel/format.ts';
+import { formatDay } from '../../../kernel/format.ts';
 import { itemAt } from '../../../kernel/must-get.ts';
-import type { Lang, Words } from '../../../kernel/problem.ts';
+import type { Words } from '../../../kernel/problem.ts';
 import type { CapitalKind } from '../../capital-plans/contract.ts';
 import type { Finding, ProposedFigure } from '../contract/figures.ts';
 import { carryOverEndsOn, deadlinesOf, formatMonth, MONTHS, monthStartsOn } from './calendar.ts';
-import { type Dong, toDong, toMillions } from './dong.ts';
+import { type Dong, inMillions, toDong } from './dong.ts';
 
 /** A month with version 0 has no report and repeats the month before. */
 export type MonthFigures = { version: number; accepted: Dong; paid: Dong; advance: Dong };
-const NOTHING: MonthFigures = { version: 0, accepted: 0n, paid: 0n, advance: 0n };
+export const NOTHING: MonthFigures = { version: 0, accepted: 0n, paid: 0n, advance: 0n };
 export const EMPTY_SERIES: readonly MonthFigures[] = MONTHS.map(() => NOTHING);
 
 export type ReportedLine = {
@@ -28,9 +28,6 @@ const FIELD_NAMES = {
   paid: { vi: 'Lũy kế giải ngân', en: 'The cumulative payment' },
   accepted: { vi: 'Lũy kế nghiệm thu', en: 'The cumulative accepted volume' },
 } as const;
-
-const inMillions = (amount: Dong, lang: Lang): string =>
-  `${formatDecimal(toMillions(amount), lang)} ${lang === 'vi' ? 'triệu đồng' : 'million đồng'}`;
 
 export const toFinding = (
   { index }: { index: number },

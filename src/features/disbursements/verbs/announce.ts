@@ -7,6 +7,8 @@ import type { StoredLine } from '../queries/series.ts';
 import { formatMonth } from '../rules/calendar.ts';
 import type { Change } from '../rules/findings.ts';
 
+import { settleReminders } from './reminders.ts';
+
 type Changed = StoredLine & { changes: readonly Change[] };
 
 /** One notice for each unit, however many of its figures fell. */
@@ -56,4 +58,5 @@ export const announceFigures = async (ctx: Context, changed: readonly Changed[])
     });
   }
   await notifyOfDecreases(ctx, changed);
+  await settleReminders(ctx, changed);
 };

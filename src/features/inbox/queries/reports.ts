@@ -8,6 +8,7 @@ import {
   reportName,
 } from '../../submissions/index.ts';
 import type { InboxItem } from '../contract.ts';
+import { listDisbursementItems } from './disbursements.ts';
 
 /** Reports due later than this many days from now are not shown. */
 const AHEAD_DAYS = 30;
@@ -40,11 +41,14 @@ export const listReportItems = async (
   );
   const mine = reports.filter(({ isClosed }) => !isClosed).reverse();
   return {
-    enter: mine
-      .filter(
-        ({ state, timeliness }) => state === 'draft' && timeliness !== 'on_time' && timeliness !== 'late',
-      )
-      .map((report) => toItem(report, missingWords(report))),
+    enter: [
+      ...mine
+        .filter(
+          ({ state, timeliness }) => state === 'draft' && timeliness !== 'on_time' && timeliness !== 'late',
+        )
+        .map((report) => toItem(report, missingWords(report))),
+      ...(await listDisbursementItems(ctx, today, unitIds)),
+    ],
     returned: mine
       .filter(({ state }) => state === 'returned')
       .map((report) => toItem(report, { vi: 'văn phòng trả lại để sửa', en: 'came back from the office' })),
