@@ -18,6 +18,7 @@ import { grading } from './grading/index.ts';
 import { inbox } from './inbox/index.ts';
 import { indicators } from './indicators/index.ts';
 import { insights } from './insights/index.ts';
+import { keyProjects } from './key-projects/index.ts';
 import { minutes } from './minutes/index.ts';
 import { notices } from './notices/index.ts';
 import { obstacles } from './obstacles/index.ts';
@@ -66,6 +67,7 @@ export const slices: Slice[] = [
   programme,
   tasks,
   obstacles,
+  keyProjects,
   participants,
   conferencePapers,
   polls,

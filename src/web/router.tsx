@@ -17,6 +17,7 @@ import { inboxRoutes } from './pages/inbox/routes.tsx';
 import { indicatorRoutes } from './pages/indicators/routes.tsx';
 import { insightRoutes } from './pages/insights/routes.tsx';
 import { invitationRoutes } from './pages/invitation/routes.tsx';
+import { keyProjectsRoute } from './pages/key-projects/routes.tsx';
 import { minutesRoutes } from './pages/minutes/routes.tsx';
 import { overviewRoutes } from './pages/overview/routes.tsx';
 import { participantRoutes } from './pages/participants/routes.tsx';
@@ -62,6 +63,7 @@ const routeTree = rootRoute.addChildren([
     ...searchRoutes,
     ...taskRoutes,
     ...projectRoutes,
+    keyProjectsRoute,
     ...programmeRoutes,
     ...cascadeRoutes,
     ...gradingRoutes,

@@ -17,75 +17,126 @@ const choose = async (page: Page, field: string, name: string) => {
   await page.getByRole('option', { name }).click();
 };
 
+const field = (page: Page, name: string) => dialog(page).getByRole('textbox', { name, exact: true });
+const save = async (page: Page) => {
+  await button(page, 'Lưu').click();
+  await dialog(page).waitFor({ state: 'detached' });
+};
+
+const NAME = 'Trung tâm huấn luyện thể thao Sơn Đông';
+
 describe('a project', () => {
-  it('is created with milestones, reported on by its unit, changed with a reason, and linked to a task', async () => {
-    let address = '';
+  let address = '';
+
+  it('is created after a question about its name, with a computed group', async () => {
     await app.withPage('vanphong', WIDE, async (page) => {
-      await page.goto('/app/projects');
+      await page.goto('/app/projects?q=CTTD-01');
       await page.getByRole('link', { name: 'Cầu Rạch Miễu 2' }).waitFor();
       await expectAccessible(page);
       await button(page, 'Thêm công trình, dự án').click();
-      await dialog(page).getByLabel('Tên', { exact: false }).first().fill('Hồ chứa nước ngọt');
-      await dialog(page).getByRole('textbox', { name: 'Mã' }).fill('CTTD-01');
+      await field(page, 'Tên').fill('Dự án cau Rach Mieu II');
+      await dialog(page).getByRole('link', { name: 'CTTD-01 · Cầu Rạch Miễu 2' }).waitFor();
+      await field(page, 'Mã').fill('CTTD-01');
       await choose(page, 'Đơn vị phụ trách', 'Sở Tài chính');
-      await dialog(page).getByLabel('Tổng mức đầu tư').fill('250.000,5');
+      await dialog(page).getByRole('combobox', { name: 'Loại', exact: true }).click();
+      await page.getByRole('option', { name: 'Công trình trọng điểm' }).click();
+      await field(page, 'Tổng mức đầu tư').fill('250.000,5');
+      await dialog(page).getByRole('combobox', { name: 'Loại công trình để phân nhóm' }).click();
+      await page.getByRole('option', { name: /^Y tế, văn hóa/ }).click();
+      await field(page, 'Ngày quyết định chủ trương').fill('2023-03-01');
+      await dialog(page).getByText('Theo luật: Nhóm B').waitFor();
+      await field(page, 'Vĩ độ').fill('10,2612');
+      await field(page, 'Kinh độ').fill('106,3411');
       await button(page, 'Thêm mốc').click();
-      await dialog(page).getByRole('textbox', { name: 'Mốc', exact: true }).fill('Khởi công');
-      await dialog(page).getByLabel('Kế hoạch').fill('2024-01-15');
+      await field(page, 'Mốc').fill('Khởi công');
+      await field(page, 'Kế hoạch').fill('2024-01-15');
       await expectAccessible(page);
+      await dialog(page).getByLabel('Không, đây là một dự án khác').check();
       await button(page, 'Lưu').click();
       await dialog(page).getByText('Mã CTTD-01 đã dùng').waitFor();
-      await dialog(page).getByRole('textbox', { name: 'Mã' }).fill('CTTD-12');
+      await field(page, 'Tên').fill(NAME);
+      await field(page, 'Mã').fill('TT-2023');
       await button(page, 'Lưu').click();
-      await page.getByRole('heading', { level: 1, name: 'Hồ chứa nước ngọt' }).waitFor();
+      await page.getByRole('heading', { level: 1, name: NAME }).waitFor();
       await page.getByText('250.000,5 triệu đồng').waitFor();
+      await page.getByRole('img', { name: NAME }).waitFor();
       address = page.url();
-    });
-    await app.withPage('taichinh', PHONE, async (page) => {
-      await page.goto(address);
-      await button(page, 'Báo mốc Khởi công').click();
-      await dialog(page).getByLabel('Thực tế').fill('2024-01-20');
-      await dialog(page).getByLabel('Ghi chú').fill('Chậm năm ngày vì mưa');
-      await button(page, 'Lưu').click();
-      await page.getByText('✓ Đạt, chậm').waitFor();
-      await expectAccessible(page);
-      expect(await button(page, 'Sửa').count()).toBe(0);
-    });
-    await app.withPage('vanphong', WIDE, async (page) => {
-      await page.goto(address);
-      await page.getByText('Chậm năm ngày vì mưa').first().waitFor();
-      await button(page, 'Sửa').click();
-      await dialog(page).getByLabel('Địa điểm').fill('Ba Tri');
-      await dialog(page).getByLabel('Lý do thay đổi').fill('Đã chọn địa điểm');
-      await button(page, 'Lưu').click();
-      await page.getByText('(trống) → Ba Tri').waitFor();
-      await button(page, 'Giao nhiệm vụ: Hồ chứa nước ngọt').click();
-      await dialog(page).getByLabel('Nội dung nhiệm vụ').fill('Bàn giao mặt bằng hồ chứa');
-      await choose(page, 'Chủ trì', 'Sở Tài chính');
-      await button(page, 'Lưu').click();
-      await page.getByRole('heading', { level: 1, name: 'Bàn giao mặt bằng hồ chứa' }).waitFor();
-      await page.getByRole('link', { name: 'CTTD-12 · Hồ chứa nước ngọt' }).click();
-      await page.getByRole('link', { name: 'Bàn giao mặt bằng hồ chứa' }).waitFor();
-      await expectAccessible(page);
-    });
-    await app.withPage('yte', WIDE, async (page) => {
-      await page.goto('/app/projects');
-      await page.getByText('Đơn vị bạn chưa phụ trách hay phối hợp').waitFor();
     });
   });
 
-  it('has its filters behind a button with their number on a phone', async () => {
+  it('gets a decision, a next decision, a photo, a change with a reason and a task', async () => {
+    await app.withPage('vanphong', WIDE, async (page) => {
+      await page.goto(address);
+      await button(page, 'Ghi quyết định').click();
+      await dialog(page).getByRole('combobox', { name: 'Loại quyết định' }).click();
+      await page.getByRole('option', { name: 'Phê duyệt dự án' }).click();
+      await field(page, 'Ngày quyết định').fill('2023-06-01');
+      await field(page, 'Cơ quan quyết định').fill('UBND tỉnh');
+      await field(page, 'Tổng mức đầu tư theo quyết định').fill('200000');
+      await dialog(page).getByLabel('Lấy số này làm tổng mức đầu tư').uncheck();
+      await save(page);
+      await page.getByText('cao hơn 50,0 tỷ đồng (+25%)').waitFor();
+      await page.getByText('Quyết định gần nhất duyệt 200 tỷ đồng').waitFor();
+      await button(page, 'Nêu việc cần quyết định').click();
+      await field(page, 'Việc cần quyết định').fill('chọn vị trí nhà thi đấu');
+      await field(page, 'Cơ quan quyết định').fill('UBND tỉnh');
+      await button(page, 'Thêm phương án').click();
+      await field(page, 'Phương án A').fill('Cạnh sân vận động');
+      await save(page);
+      await button(page, 'Thêm ảnh').click();
+      await dialog(page).locator('input[type=file]').setInputFiles('seeds/ben-tre/hoi-nghi.jpg');
+      await field(page, 'Mô tả ảnh').fill('Buổi họp dân');
+      await save(page);
+      await button(page, 'Sửa').click();
+      await field(page, 'Địa điểm').fill('Ba Tri');
+      await field(page, 'Lý do thay đổi').fill('Đã chọn địa điểm');
+      await save(page);
+      await page.getByText('(trống) → Ba Tri').waitFor();
+      await button(page, `Giao nhiệm vụ: ${NAME}`).click();
+      await dialog(page).getByLabel('Nội dung nhiệm vụ').fill('Bàn giao mặt bằng nhà thi đấu');
+      await choose(page, 'Chủ trì', 'Sở Tài chính');
+      await button(page, 'Lưu').click();
+      await page.getByRole('link', { name: `TT-2023 · ${NAME}` }).click();
+      await page.getByRole('link', { name: 'Bàn giao mặt bằng nhà thi đấu' }).waitFor();
+      await expectAccessible(page);
+    });
+  });
+
+  it('is shown to a leader on a phone among the key projects, and found with the filters', async () => {
     await app.withPage('lanhdao', PHONE, async (page) => {
-      await page.goto('/app/projects');
-      await page.getByRole('link', { name: 'Cầu Ba Lai 8' }).waitFor();
+      await page.goto('/app/investment/key-projects');
+      await page.getByRole('heading', { name: /công trình đang chậm/ }).waitFor();
+      const card = page.getByRole('article').filter({ hasText: NAME });
+      await card.getByText('chọn vị trí nhà thi đấu').waitFor();
+      await card
+        .getByRole('img', { name: 'Buổi họp dân' })
+        .evaluate((image: HTMLImageElement) => image.decode());
+      await expectAccessible(page);
+      await page.getByRole('figure').getByRole('link', { name: NAME }).press('Enter');
+      await page.getByRole('heading', { level: 1, name: NAME }).waitFor();
+      await page.goto('/app/projects?q=TT-2023');
+      await page.getByRole('link', { name: NAME }).waitFor();
       expect(await page.getByRole('combobox', { name: 'Tiến độ' }).isVisible()).toBe(false);
       await page.getByRole('button', { name: 'Bộ lọc' }).click();
       await page.getByRole('combobox', { name: 'Tiến độ' }).click();
-      await page.getByRole('option', { name: 'Chậm' }).click();
+      await page.getByRole('option', { name: 'Đúng tiến độ' }).click();
       await page.getByRole('button', { name: 'Bộ lọc (1)' }).waitFor();
-      await page.getByRole('link', { name: 'Cầu Ba Lai 8' }).waitFor({ state: 'detached' });
-      await page.getByRole('link', { name: 'Cầu Rạch Miễu 2' }).waitFor();
+      await page.getByText('Không có công trình, dự án nào khớp').waitFor();
+    });
+  });
+
+  it('has its milestone reported by its unit, which cannot change anything else', async () => {
+    await app.withPage('taichinh', PHONE, async (page) => {
+      await page.goto(address);
+      await button(page, 'Cập nhật tiến độ').click();
+      await dialog(page).getByLabel('Đã đạt').check();
+      await field(page, 'Thực tế').fill('2024-01-20');
+      await field(page, 'Ghi chú').fill('Chậm năm ngày vì mưa');
+      await save(page);
+      await page.getByText('đạt 20/01/2024').waitFor();
       await expectAccessible(page);
+      for (const name of ['Sửa', 'Ghi quyết định', 'Đổi ảnh'])
+        expect(await button(page, name).count()).toBe(0);
     });
   });
 });

@@ -6,7 +6,7 @@ export const records = {
     name: { vi: 'kế hoạch vốn', en: 'capital plan' },
     plural: { vi: 'Kế hoạch vốn', en: 'Capital plans' },
     read: 'investment.read',
-    shownIn: ['/api/capital-plans', '/api/disbursements'],
+    shownIn: ['/api/key-projects', '/api/capital-plans', '/api/disbursements'],
     isApartFromFigures: true,
   },
 } as const satisfies RecordKinds;

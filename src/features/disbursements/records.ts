@@ -5,7 +5,14 @@ export const records = {
     name: { vi: 'số liệu giải ngân', en: 'disbursement' },
     plural: { vi: 'Giải ngân', en: 'Disbursement' },
     read: 'investment.read',
-    shownIn: ['/api/disbursements', '/api/capital-plans', '/api/projects', '/api/inbox', '/api/notices'],
+    shownIn: [
+      '/api/key-projects',
+      '/api/disbursements',
+      '/api/capital-plans',
+      '/api/projects',
+      '/api/inbox',
+      '/api/notices',
+    ],
     isApartFromFigures: true,
   },
 } as const satisfies RecordKinds;

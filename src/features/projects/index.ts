@@ -4,6 +4,7 @@ import { edits } from './edits.ts';
 import { prepareProjectsImport } from './verbs/import-projects.ts';
 import { verbs } from './verbs.ts';
 
+export { listProjectDetails } from './queries/details.ts';
 export { visibleTo as visibleProject } from './queries/visibility.ts';
 export { findLikelyDuplicates } from './rules.ts';
 export { type ProjectDraft, saveProjects } from './verbs/save-projects.ts';

@@ -8,7 +8,7 @@ export const records = {
     read: 'projects.read',
     page: '/projects/:id',
     isSearchable: true,
-    shownIn: ['/api/projects', '/api/tasks'],
+    shownIn: ['/api/projects', '/api/key-projects', '/api/tasks'],
     hasReaders: true,
     isApartFromFigures: true,
     webhookTopic: 'projects',
@@ -33,6 +33,14 @@ export const events = {
   'projects.change': {
     vi: 'sửa công trình, dự án {code}[: {name}][, vì {reason}]',
     en: 'changed the project {code}[: {name}][, because {reason}]',
+  },
+  'projects.set_photo': {
+    vi: 'đặt ảnh của công trình, dự án {code}',
+    en: 'set the photo of the project {code}',
+  },
+  'projects.remove_photo': {
+    vi: 'xóa ảnh của công trình, dự án {code}',
+    en: 'deleted the photo of the project {code}',
   },
   'projects.reach_milestone': {
     vi: 'báo mốc tiến độ của công trình, dự án {code}[: {reason}]',

@@ -9,6 +9,7 @@ export const records = {
     page: '/tasks/:id',
     isSearchable: true,
     shownIn: [
+      '/api/key-projects',
       '/api/tasks',
       '/api/task-drafts',
       '/api/follow-up',

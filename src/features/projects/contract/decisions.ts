@@ -23,7 +23,12 @@ export type DecisionKind = (typeof DECISION_KINDS)[number];
 
 const OptionalAmount = Amount.nullable().default(null);
 
-export const DocumentRef = z.object({ id: Id, symbol: z.string().nullable(), title: z.string() });
+export const DocumentRef = z.object({
+  id: Id,
+  symbol: z.string().nullable(),
+  title: z.string(),
+  isRestricted: z.boolean(),
+});
 export type DocumentRef = z.output<typeof DocumentRef>;
 
 /** A decided source of capital; the amount is null where the decision states none. */

@@ -13,10 +13,11 @@ import {
   type NextDecision,
   type Project,
   type ProjectFields,
+  type ProjectFilter,
   projectFields,
 } from '../contract.ts';
 import { byDecisionOrder, computeGroup, computeOverrun } from '../rules.ts';
-import { isAmong, listMilestones, type ProjectRow, toHead } from './list.ts';
+import { isAmong, listMatchingRows, listMilestones, type ProjectRow, rankProjects, toHead } from './list.ts';
 
 export type ProjectDetails = Omit<Project, 'changes' | 'mayReport'>;
 /** A project as the caller sees it, and as stored: `fields` also has the documents that the caller may not see. */
@@ -33,6 +34,7 @@ export const listDocumentRefs = async (
   const rows = await ctx.db
     .selectFrom('document')
     .select(['id', 'symbol', 'title'])
+    .select(sql<boolean>`confidentiality = 'restricted'`.as('isRestricted'))
     .where(isAmong('id', [...new Set(ids)]))
     .where(visibleDocument(ctx.actor ? readerOf(ctx) : SEES_ALL))
     .execute();
@@ -183,4 +185,13 @@ export const readStoredProjects = async (
   );
   const today = localDay(ctx.now);
   return owned.map(({ row, own }) => toStored(row, own, seen, today));
+};
+
+/** Those that are behind first. */
+export const listProjectDetails = async (ctx: Context, filter: ProjectFilter): Promise<ProjectDetails[]> => {
+  const stored = await readStoredProjects(ctx, await listMatchingRows(ctx, filter));
+  return rankProjects(
+    stored.map(({ project }) => project),
+    filter,
+  );
 };

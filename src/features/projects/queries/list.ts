@@ -11,13 +11,10 @@ import { concerns, visibleTo } from './visibility.ts';
 export const isAmong = (column: string, ids: readonly string[]) =>
   sql<boolean>`${sql.ref(column)} = any(${`{${ids.join(',')}}`}::text::uuid[])`;
 
-export const selectRows = ({ db, actor }: Context) =>
-  db
-    .selectFrom('project as p')
-    .innerJoin('org_unit as u', 'u.id', 'p.owner_unit_id')
-    .selectAll('p')
-    .select('u.name as unit_name')
-    .where(visibleTo({ actor }));
+const withColumns = (query: ReturnType<typeof selectMatching>) =>
+  query.innerJoin('org_unit as u', 'u.id', 'p.owner_unit_id').selectAll('p').select('u.name as unit_name');
+
+export const selectRows = (ctx: Context) => withColumns(selectMatching(ctx, {}));
 export type ProjectRow = Awaited<ReturnType<ReturnType<typeof selectRows>['execute']>>[number];
 
 /** Null where the caller may not see the project. `lock` locks the row until the transaction ends. */
@@ -73,17 +70,22 @@ export const toHead = (row: ProjectRow, milestones: readonly Milestone[], today:
   };
 };
 
-type Ranked = Pick<ProjectHead, 'daysLate' | 'next' | 'code'>;
+type Ranked = Pick<ProjectHead, 'daysLate' | 'next' | 'code' | 'standing'>;
 
 /** Most days late first, then by the next date. */
-export const byPressure = (a: Ranked, b: Ranked): number =>
+const byPressure = (a: Ranked, b: Ranked): number =>
   b.daysLate - a.daysLate ||
   (a.next?.plannedOn ?? '9999').localeCompare(b.next?.plannedOn ?? '9999') ||
   a.code.localeCompare(b.code);
 
+export const rankProjects = <One extends Ranked>(
+  projects: readonly One[],
+  { standing }: ProjectFilter,
+): One[] => projects.filter((one) => !standing || one.standing === standing).sort(byPressure);
+
 /** By every filter but the standing, which is derived. */
 export const selectMatching = (ctx: Context, filter: ProjectFilter) => {
-  let query = selectRows(ctx);
+  let query = ctx.db.selectFrom('project as p').where(visibleTo(ctx));
   for (const word of fold(filter.q ?? '')
     .split(/\s+/)
     .filter(Boolean))
@@ -95,15 +97,17 @@ export const selectMatching = (ctx: Context, filter: ProjectFilter) => {
   return query;
 };
 
-export const listHeads = async (ctx: Context, filter: ProjectFilter): Promise<ProjectHead[]> => {
-  const rows = await selectMatching(ctx, filter).orderBy('p.code').execute();
+export const listMatchingRows = (ctx: Context, filter: ProjectFilter): Promise<ProjectRow[]> =>
+  withColumns(selectMatching(ctx, filter)).orderBy('p.code').execute();
+
+export const toHeads = async (ctx: Context, rows: readonly ProjectRow[]): Promise<ProjectHead[]> => {
   const milestones = await listMilestones(
     ctx,
     rows.map((row) => row.id),
   );
   const today = localDay(ctx.now);
-  return rows
-    .map((row) => toHead(row, milestones.get(row.id) ?? [], today))
-    .filter((head) => !filter.standing || head.standing === filter.standing)
-    .sort(byPressure);
+  return rows.map((row) => toHead(row, milestones.get(row.id) ?? [], today));
 };
+
+export const listHeads = async (ctx: Context, filter: ProjectFilter): Promise<ProjectHead[]> =>
+  rankProjects(await toHeads(ctx, await listMatchingRows(ctx, filter)), filter);

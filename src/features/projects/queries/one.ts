@@ -7,7 +7,7 @@ import { readStoredProjects, type StoredProject } from './details.ts';
 import { findProjectRow, type ProjectRow } from './list.ts';
 
 /** Throws not_found, also where the caller may not see the project. */
-const getProjectRow = async (ctx: Context, id: string, lock = false): Promise<ProjectRow> => {
+export const getProjectRow = async (ctx: Context, id: string, lock = false): Promise<ProjectRow> => {
   const row = await findProjectRow(ctx, id, lock);
   if (!row) throw notFound({ vi: 'công trình, dự án này', en: 'project' });
   return row;

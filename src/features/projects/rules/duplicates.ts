@@ -10,7 +10,7 @@ const MAX_MATCHES = 5;
 const MAX_COMPARED = 100;
 const MIN_WORDS = 3;
 /** Kinds of works, which can move or be left alone in a name without changing it. */
-const MOVABLE = new Set(['cau', 'duong', 'truong', 'ke', 'de', 'cong', 'cho', 'ho', 'khu', 'doan']);
+const MOVABLE = new Set(['cau', 'duong', 'ke', 'de', 'cong', 'cho', 'ho', 'khu', 'doan']);
 
 const keyOf = (words: readonly NameWord[]): string =>
   words

@@ -71,7 +71,8 @@ const PHRASES = new Map(
     'dia ban': 'tai',
   }),
 );
-const FILLERS = new Set(['va', 'cac', 'tuyen', 'tren', 'so']);
+/** Often left out: "(trường) THCS", "đường (bộ)", "(bờ) sông", "cầu (số) 8". */
+const FILLERS = new Set(['va', 'cac', 'tuyen', 'tren', 'so', 'bo', 'truong']);
 const COMMUNE_MARKS = new Set(['xa', 'phuong']);
 /** They begin a part that only says where the project is. */
 const PLACE_MARKS = new Set([...COMMUNE_MARKS, 'huyen', 'tinh', 'thuoc', 'tai', 'noi']);

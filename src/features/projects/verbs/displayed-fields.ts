@@ -17,7 +17,11 @@ import { DECISION_NAMES, KIND_NAMES, type NamedFields, STATUS_NAMES } from '../r
 const dayOf = (day: string | null): string | null => day && formatDay(day);
 
 const amountOf = (amount: string | null) => amount && `${formatDecimal(toBillions(amount))} tỷ đồng`;
-const documentText = (document: DocumentRef | null) => document && (document.symbol ?? document.title);
+/** Everybody who sees a project reads its history, so a restricted document is not named there. */
+const documentText = (document: DocumentRef | null) =>
+  document?.isRestricted
+    ? `văn bản hạn chế (${document.id.slice(-4)})`
+    : document && (document.symbol ?? document.title);
 const joined = (parts: readonly (string | null)[], between: string) =>
   parts.filter(Boolean).join(between) || null;
 
@@ -61,7 +65,6 @@ export const displayedFields = (project: ProjectDetails): NamedFields => ({
   ...toDisplayedTexts(projectFields, project),
   illustrative: project.illustrative ? 'Minh họa' : null,
   isPublic: project.isPublic ? 'Công khai' : null,
-  photo: project.photo?.alt ?? null,
   sources: joined(project.sources.map(sourceText), '; '),
   nextDecision: project.nextDecision && nextDecisionText(project.nextDecision),
   targets: joined(

@@ -4,8 +4,7 @@ import { contentTypeOf } from '../../documents/index.ts';
 import { selectUnits } from '../../people/index.ts';
 import type { Verb } from '../../slice.ts';
 import { type contract, projectFields } from '../contract.ts';
-import { type ProjectDetails, readStoredProjects } from '../queries/details.ts';
-import { byPressure, selectMatching } from '../queries/list.ts';
+import { listProjectDetails, type ProjectDetails } from '../queries/details.ts';
 import { KIND_NAMES, MILESTONE_COLUMNS, PROJECT_COLUMNS, STATUS_NAMES } from '../rules.ts';
 
 const SHEETS = { projects: 'Công trình, dự án', milestones: 'Mốc tiến độ' };
@@ -23,11 +22,7 @@ const rowOf = (project: ProjectDetails, codeOf: ReadonlyMap<string, string>) => 
 
 export const exportProjects: Verb<typeof contract.exportProjects> = async (ctx, filter) => {
   const codeOf = new Map((await selectUnits(ctx.db)).map((unit) => [unit.id, unit.code]));
-  const stored = await readStoredProjects(ctx, await selectMatching(ctx, filter).execute());
-  const projects = stored
-    .map(({ project }) => project)
-    .filter(({ standing }) => !filter.standing || standing === filter.standing)
-    .sort(byPressure);
+  const projects = await listProjectDetails(ctx, filter);
   return {
     fileName: 'cong-trinh-du-an.xlsx',
     contentType: contentTypeOf('xlsx'),

@@ -4,5 +4,13 @@ import { words } from './words.ts';
 
 export function InvestmentTabs() {
   const t = useWords(words);
-  return <PageTabs label={t('pages')} tabs={[{ to: '/projects', text: t('projects') }]} />;
+  return (
+    <PageTabs
+      label={t('pages')}
+      tabs={[
+        { to: '/investment/key-projects', text: t('keyProjects') },
+        { to: '/projects', text: t('projects') },
+      ]}
+    />
+  );
 }

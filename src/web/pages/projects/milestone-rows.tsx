@@ -1,56 +1,34 @@
-import { Button } from '@mantine/core';
 import { DayField, TextField } from '../../components/fields.tsx';
 import { useWords } from '../../i18n.ts';
-import { type MilestoneRow, newMilestone } from './project-fields.ts';
+import type { FormState } from '../../use-form.ts';
+import { FormRows, newRowKey } from './form-rows.tsx';
+import type { Fields } from './project-fields.ts';
 import { words } from './words.ts';
 
-type Props = { value: MilestoneRow[]; onChange: (rows: MilestoneRow[]) => void };
+const MAX_MILESTONES = 60;
+const EMPTY_ROW = { id: null, name: '', plannedOn: '', forecastOn: '', actualOn: '', note: '' };
 
-export function MilestoneRows({ value, onChange }: Props) {
+export function MilestoneRows({ form }: { form: FormState<Fields> }) {
   const t = useWords(words);
-  const set = (at: number, part: Partial<MilestoneRow>) =>
-    onChange(value.map((row, other) => (other === at ? { ...row, ...part } : row)));
   return (
-    <fieldset className="plain-set stack tight">
-      <legend>{t('milestones')}</legend>
-      {value.map((row, at) => (
-        <div key={row.key} className="milestone-row">
-          <TextField
-            label={t('milestone')}
-            name={`milestones.${at}.name`}
-            required
-            maxLength={300}
-            value={row.name}
-            onChange={(name) => set(at, { name })}
-          />
-          <DayField
-            label={t('planned')}
-            name={`milestones.${at}.plannedOn`}
-            required
-            value={row.plannedOn}
-            onChange={(plannedOn) => set(at, { plannedOn })}
-          />
-          <DayField
-            label={t('actual')}
-            name={`milestones.${at}.actualOn`}
-            value={row.actualOn}
-            onChange={(actualOn) => set(at, { actualOn })}
-          />
-          <button
-            type="button"
-            className="linkish"
-            aria-label={t('removeMilestone', { name: row.name || String(at + 1) })}
-            onClick={() => onChange(value.filter((_, other) => other !== at))}
-          >
-            ✕
-          </button>
-        </div>
-      ))}
-      <div>
-        <Button variant="default" size="compact-sm" onClick={() => onChange([...value, newMilestone()])}>
-          {t('addMilestone')}
-        </Button>
-      </div>
-    </fieldset>
+    <FormRows
+      legend={t('milestones')}
+      rows={form.items('milestones')}
+      max={MAX_MILESTONES}
+      addLabel={t('addMilestone')}
+      onAdd={() => form.set({ milestones: [...form.fields.milestones, { ...EMPTY_ROW, key: newRowKey() }] })}
+      removeLabel={({ item, at }) => t('removeMilestone', { name: item.name || String(at + 1) })}
+    >
+      {({ field }) => (
+        <>
+          <div className="whole">
+            <TextField label={t('milestone')} required maxLength={300} {...field('name')} />
+          </div>
+          <DayField label={t('planned')} required {...field('plannedOn')} />
+          <DayField label={t('forecast')} {...field('forecastOn')} />
+          <DayField label={t('actual')} {...field('actualOn')} />
+        </>
+      )}
+    </FormRows>
   );
 }

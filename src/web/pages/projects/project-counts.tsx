@@ -2,6 +2,7 @@
 import { Link } from '@tanstack/react-router';
 import type { contract, ProjectStanding } from '../../../features/projects/contract.ts';
 import type { ResponseOf } from '../../../kernel/endpoint.ts';
+import { formatBillions } from '../../../kernel/money.ts';
 import { useFormat } from '../../format.ts';
 import { useWords } from '../../i18n.ts';
 import { projectsRoute } from './routes.tsx';
@@ -28,7 +29,7 @@ export function ProjectCounts({ counts, totalCost }: { counts: Counts; totalCost
             <dd>
               <Link
                 to="/projects"
-                search={{ ...search, standing }}
+                search={{ ...search, standing, page: undefined }}
                 aria-label={`${t(word)}: ${counts[name]}`}
               >
                 {f.num(String(counts[name]))}
@@ -38,9 +39,9 @@ export function ProjectCounts({ counts, totalCost }: { counts: Counts; totalCost
         ))}
         <div>
           <dt>
-            {t('cost')} <span className="small muted">({t('million')})</span>
+            {t('cost')} <span className="small muted">({t('billion')})</span>
           </dt>
-          <dd>{f.num(totalCost)}</dd>
+          <dd>{formatBillions(totalCost, f.lang)}</dd>
         </div>
       </dl>
     </section>

@@ -1,78 +1,48 @@
 // The state of the project form, and its conversion into the input of the endpoints.
-import {
-  type Project,
-  type ProjectKind,
-  type ProjectStatus,
-  projectFields,
-} from '../../../features/projects/contract.ts';
-import { fromInputs, type PlainInputs, toInputs } from '../../plain-inputs.ts';
+import { type Project, projectFields } from '../../../features/projects/contract.ts';
+import { typedOf } from '../../components/exact-number.ts';
+import { fromInputs, toInputs } from '../../plain-inputs.ts';
+import { amountOf } from './amount-field.tsx';
 
-export type MilestoneRow = {
-  /** React key of the row. */
-  key: string;
-  id: string | null;
-  name: string;
-  plannedOn: string;
-  actualOn: string;
-  note: string;
-};
-export type Fields = PlainInputs<typeof projectFields> & {
-  code: string;
-  name: string;
-  kind: ProjectKind;
-  ownerUnitId: string;
-  contributorIds: string[];
-  documentId: string | null;
-  status: ProjectStatus;
-  milestones: MilestoneRow[];
-  reason: string;
-};
-
-let rowsMade = 0;
-export const newMilestone = (): MilestoneRow => ({
-  key: `new-${Date.now()}-${++rowsMade}`,
-  id: null,
-  name: '',
-  plannedOn: '',
-  actualOn: '',
-  note: '',
-});
-export const EMPTY: Fields = {
-  code: '',
-  name: '',
-  kind: 'public_investment',
-  ownerUnitId: '',
-  contributorIds: [],
-  documentId: null,
-  status: 'preparing',
-  ...toInputs(projectFields, null),
-  milestones: [],
-  reason: '',
-};
-
-export const fieldsOf = (project: Project): Fields => ({
-  code: project.code,
-  name: project.name,
-  kind: project.kind,
-  ownerUnitId: project.ownerUnit.id,
-  contributorIds: project.contributors.map((unit) => unit.id),
-  documentId: project.document?.id ?? null,
-  status: project.status,
-  ...toInputs(projectFields, project),
-  milestones: project.milestones.map(({ id, name, plannedOn, actualOn, note }) => ({
+/** `project`: omitted for a new one. */
+export const fieldsOf = (project?: Project) => ({
+  code: project?.code ?? '',
+  name: project?.name ?? '',
+  kind: project?.kind ?? 'public_investment',
+  ownerUnitId: project?.ownerUnit.id ?? '',
+  contributorIds: project?.contributors.map(({ id }) => id) ?? [],
+  documentId: project?.document?.id ?? null,
+  status: project?.status ?? 'preparing',
+  ...toInputs(projectFields, project ?? null),
+  isPublic: project?.isPublic ?? false,
+  sources: (project?.sources ?? []).map(({ source, amount }) => ({
+    key: String(source),
+    source,
+    amount: typedOf(amount),
+  })),
+  targetIds: project?.targets.map(({ id }) => id) ?? [],
+  documentIds: project?.documents.map(({ id }) => id) ?? [],
+  milestones: (project?.milestones ?? []).map(({ id, name, plannedOn, forecastOn, actualOn, note }) => ({
     key: id,
-    id,
+    id: id as string | null,
     name,
     plannedOn,
+    forecastOn: forecastOn ?? '',
     actualOn: actualOn ?? '',
     note: note ?? '',
   })),
   reason: '',
 });
+export type Fields = ReturnType<typeof fieldsOf>;
 
 /** Sends null for empty fields. */
 export const inputOf = ({ reason: _, ...fields }: Fields) => ({
   ...fields,
   ...fromInputs(projectFields, fields),
-  milestones: fields.milestones.map(({ key: _key, ...one }) => ({ ...one, actualOn: one.actualOn || null })),
+  sources: fields.sources.map(({ source, amount }) => ({ source, amount: amountOf(amount) })),
+  milestones: fields.milestones.map(({ key: _key, ...one }) => ({
+    ...one,
+    forecastOn: one.forecastOn || null,
+    actualOn: one.actualOn || null,
+  })),
 });

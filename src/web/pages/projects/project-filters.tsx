@@ -3,7 +3,12 @@ import { useDebouncedCallback } from '@mantine/hooks';
 import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import { contract as people } from '../../../features/people/contract.ts';
-import { PROJECT_KINDS, PROJECT_STANDINGS, PROJECT_STATUSES } from '../../../features/projects/contract.ts';
+import {
+  INVESTMENT_GROUPS,
+  PROJECT_KINDS,
+  PROJECT_STANDINGS,
+  PROJECT_STATUSES,
+} from '../../../features/projects/contract.ts';
 import { FilterBar } from '../../components/filters.tsx';
 import { useWords } from '../../i18n.ts';
 import { useRead } from '../../use-endpoint.ts';
@@ -18,14 +23,24 @@ export function ProjectFilters() {
   const units = useRead(people.listUnits, {}).data ?? [];
   const [q, setQ] = useState(search.q ?? '');
   const set = (part: ProjectSearch) =>
-    navigate({ to: '/projects', search: (before) => ({ ...before, ...part }), replace: true });
+    navigate({
+      to: '/projects',
+      search: (before) => ({ ...before, ...part, page: undefined }),
+      replace: true,
+    });
   const find = useDebouncedCallback((text: string) => {
     // Do nothing if the person has left the list in the meantime: navigating would bring them back.
     if (window.location.pathname.endsWith('/projects')) set({ q: text || undefined });
   }, 200);
-  const { unit, kind, status, standing } = search;
+  const choices = [
+    ['standing', PROJECT_STANDINGS.map((one) => ({ value: one, label: t(`standing_${one}`) }))],
+    ['unit', units.map((one) => ({ value: one.id, label: one.name }))],
+    ['kind', PROJECT_KINDS.map((one) => ({ value: one, label: t(one) }))],
+    ['group', INVESTMENT_GROUPS.map((one) => ({ value: one, label: t(`group_${one}`) }))],
+    ['status', PROJECT_STATUSES.map((one) => ({ value: one, label: t(one) }))],
+  ] as const;
   return (
-    <FilterBar active={[unit, kind, status, standing].filter(Boolean).length}>
+    <FilterBar active={choices.filter(([name]) => search[name]).length}>
       <TextInput
         label={t('find')}
         type="search"
@@ -36,39 +51,18 @@ export function ProjectFilters() {
           find(event.currentTarget.value);
         }}
       />
-      <Select
-        label={t('standing')}
-        placeholder={t('all')}
-        clearable
-        data={PROJECT_STANDINGS.map((one) => ({ value: one, label: t(`standing_${one}`) }))}
-        value={standing ?? null}
-        onChange={(one) => set({ standing: one ?? undefined })}
-      />
-      <Select
-        label={t('unit')}
-        placeholder={t('all')}
-        searchable
-        clearable
-        data={units.map((one) => ({ value: one.id, label: one.name }))}
-        value={unit ?? null}
-        onChange={(one) => set({ unit: one ?? undefined })}
-      />
-      <Select
-        label={t('kind')}
-        placeholder={t('all')}
-        clearable
-        data={PROJECT_KINDS.map((one) => ({ value: one, label: t(one) }))}
-        value={kind ?? null}
-        onChange={(one) => set({ kind: one ?? undefined })}
-      />
-      <Select
-        label={t('status')}
-        placeholder={t('all')}
-        clearable
-        data={PROJECT_STATUSES.map((one) => ({ value: one, label: t(one) }))}
-        value={status ?? null}
-        onChange={(one) => set({ status: one ?? undefined })}
-      />
+      {choices.map(([name, data]) => (
+        <Select<string>
+          key={name}
+          label={t(name)}
+          placeholder={t('all')}
+          searchable={name === 'unit'}
+          clearable
+          data={data}
+          value={search[name] ?? null}
+          onChange={(one) => set({ [name]: one ?? undefined })}
+        />
+      ))}
     </FilterBar>
   );
 }

@@ -7,29 +7,34 @@ import {
   type Project,
   projectFields,
 } from '../../../features/projects/contract.ts';
-import { ChoicesField, SelectField, TextField } from '../../components/fields.tsx';
+import { CheckField, ChoicesField, LongTextField, SelectField, TextField } from '../../components/fields.tsx';
 import { Form } from '../../components/form.tsx';
 import { PlainControls } from '../../components/plain-fields.tsx';
 import { toast } from '../../components/undo-toast.tsx';
 import { useWords } from '../../i18n.ts';
 import { useWrite } from '../../use-endpoint.ts';
-import { useForm } from '../../use-form.ts';
+import { type FormState, useForm } from '../../use-form.ts';
 import { DocumentField } from '../documents/document-field.tsx';
 import { useUnitChoices } from '../tasks/use-choices.ts';
+import { CapitalControls } from './capital-controls.tsx';
+import { LinkControls } from './link-controls.tsx';
 import { MilestoneRows } from './milestone-rows.tsx';
-import { EMPTY, type Fields, fieldsOf, inputOf } from './project-fields.ts';
+import { type Fields, fieldsOf, inputOf } from './project-fields.ts';
+import { SimilarQuestion } from './similar-question.tsx';
+import { REFRESHES } from './use-part-update.ts';
 import { words } from './words.ts';
 
-const REFRESHES = ['/api/projects'];
+// Every plain field that is not placed by name is shown with the details.
+const { sector, fieldClass, decidedOn, managedBy, nationalCriterion, group, totalCost, note, ...details } =
+  projectFields;
 
 type Props = { /** Omitted for a new project. */ project?: Project; onDone: () => void };
 
 export function ProjectForm({ project, onDone }: Props) {
   const t = useWords(words);
   const navigate = useNavigate();
-  const units = useUnitChoices(project?.ownerUnit);
-  const name = project ? `project.${project.id}.${project.revision}` : 'project.new';
-  const form = useForm<Fields>({ draft: name, initial: project ? fieldsOf(project) : EMPTY });
+  const name = project ? `project.${project.id}.fields.${project.revision}` : 'project.fields';
+  const form = useForm<Fields>({ draft: name, initial: fieldsOf(project) });
   const { fields, set } = form;
   const create = useWrite(contract.createProject, { refreshes: REFRESHES });
   const update = useWrite(contract.updateProject, {
@@ -48,8 +53,40 @@ export function ProjectForm({ project, onDone }: Props) {
     if (!project) navigate({ to: '/projects/$id', params: { id } });
   };
   return (
-    <Form form={form} save={save} onSaved={onSaved} onCancel={onDone}>
+    <Form form={form} save={save} onSaved={onSaved} onCancel={onDone} className="form project-form">
+      <MainControls form={form} project={project} />
+      <h3>{t('capitalAndGroup')}</h3>
+      <CapitalControls form={form} />
+      <h3>{t('placeAndTime')}</h3>
+      <div className="pair">
+        <PlainControls fields={details} value={fields} set={set} />
+      </div>
+      <MilestoneRows form={form} />
+      <h3>{t('linksAndNotes')}</h3>
+      <DocumentField label={t('decision')} {...form.field('documentId')} />
+      <LinkControls form={form} linked={project?.targets ?? []} />
+      <LongTextField label={t('note')} rows={2} maxLength={note.maxLength} {...form.field('note')} />
+      <CheckField label={t('isPublic')} description={t('isPublicWhy')} {...form.field('isPublic')} />
+      {project && (
+        <TextField
+          label={t('reason')}
+          description={t('reasonWhy')}
+          required
+          maxLength={1000}
+          {...form.field('reason')}
+        />
+      )}
+    </Form>
+  );
+}
+
+function MainControls({ form, project }: { form: FormState<Fields>; project: Project | undefined }) {
+  const t = useWords(words);
+  const units = useUnitChoices(project?.ownerUnit);
+  return (
+    <>
       <TextField label={t('name')} required maxLength={500} {...form.field('name')} />
+      <SimilarQuestion name={form.fields.name} place={form.fields.place} project={project} />
       <div className="pair">
         <TextField label={t('code')} required maxLength={40} {...form.field('code')} />
         <SelectField
@@ -67,20 +104,6 @@ export function ProjectForm({ project, onDone }: Props) {
         />
       </div>
       <ChoicesField label={t('contributors')} searchable options={units} {...form.field('contributorIds')} />
-      <DocumentField label={t('decision')} {...form.field('documentId')} />
-      <div className="pair">
-        <PlainControls fields={projectFields} value={fields} set={set} />
-      </div>
-      <MilestoneRows value={fields.milestones} onChange={(milestones) => set({ milestones })} />
-      {project && (
-        <TextField
-          label={t('reason')}
-          description={t('reasonWhy')}
-          required
-          maxLength={1000}
-          {...form.field('reason')}
-        />
-      )}
-    </Form>
+    </>
   );
 }

@@ -1,5 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import type { ProjectHead } from '../../../features/projects/contract.ts';
+import { formatBillions } from '../../../kernel/money.ts';
 import { DataTable } from '../../components/data-table.tsx';
 import { Ill } from '../../components/num.tsx';
 import { useFormat } from '../../format.ts';
@@ -37,9 +38,9 @@ export function ProjectTable({ projects }: { projects: ProjectHead[] }) {
         { key: 'owner', head: t('owner'), cell: (project) => project.ownerUnit.name },
         {
           key: 'cost',
-          head: `${t('cost')} (${t('million')})`,
+          head: `${t('cost')} (${t('billion')})`,
           numeric: true,
-          cell: (project) => project.totalCost !== null && f.num(project.totalCost),
+          cell: (project) => project.totalCost !== null && formatBillions(project.totalCost, f.lang),
         },
         { key: 'status', head: t('status'), cell: (project) => t(project.status) },
         {

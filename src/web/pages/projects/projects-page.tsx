@@ -4,6 +4,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import {
   contract,
+  type InvestmentGroup,
   type ProjectKind,
   type ProjectStanding,
   type ProjectStatus,
@@ -21,25 +22,28 @@ import { InvestmentTabs } from '../investment/investment-tabs.tsx';
 import { ProjectCounts } from './project-counts.tsx';
 import { ProjectFilters } from './project-filters.tsx';
 import { ProjectForm } from './project-form.tsx';
+import { PAGE_SIZE, ProjectPager } from './project-pager.tsx';
 import { ProjectTable } from './project-table.tsx';
-import { projectsRoute } from './routes.tsx';
+import { type ProjectSearch, projectsRoute } from './routes.tsx';
 import { words } from './words.ts';
+
+const filterOf = (search: ProjectSearch) => ({
+  ...(search.q && { q: search.q }),
+  ...(search.unit && { unitId: search.unit }),
+  ...(search.kind && { kind: search.kind as ProjectKind }),
+  ...(search.group && { group: search.group as InvestmentGroup }),
+  ...(search.status && { status: search.status as ProjectStatus }),
+  ...(search.standing && { standing: search.standing as ProjectStanding }),
+});
 
 export function ProjectsPage() {
   const t = useWords(words);
   const manages = useMay()('projects.manage');
-  const navigate = useNavigate();
   const search = projectsRoute.useSearch();
   const [adding, setAdding] = useState(false);
-  const filter = {
-    ...(search.q && { q: search.q }),
-    ...(search.unit && { unitId: search.unit }),
-    ...(search.kind && { kind: search.kind as ProjectKind }),
-    ...(search.status && { status: search.status as ProjectStatus }),
-    ...(search.standing && { standing: search.standing as ProjectStanding }),
-  };
-  const isFiltered = Object.keys(filter).length > 0;
-  const query = useRead(contract.listProjects, filter, { keep: true });
+  const filter = filterOf(search);
+  const offset = ((search.page ?? 1) - 1) * PAGE_SIZE;
+  const query = useRead(contract.listProjects, { ...filter, limit: PAGE_SIZE, offset }, { keep: true });
   const importProjects = useWrite(contract.importProjects, { refreshes: ['/api/projects'] });
   const add = manages && <Button onClick={() => setAdding(true)}>{t('new')}</Button>;
   return (
@@ -66,30 +70,14 @@ export function ProjectsPage() {
       <ProjectFilters />
       <Await
         query={query}
-        isEmpty={({ projects }) => projects.length === 0}
-        empty={
-          isFiltered ? (
-            <Empty
-              title={t('nothing')}
-              actions={
-                <Button variant="default" onClick={() => navigate({ to: '/projects', search: {} })}>
-                  {t('clear')}
-                </Button>
-              }
-            >
-              {t('nothingWhy')}
-            </Empty>
-          ) : (
-            <Empty title={t('none')} actions={add}>
-              {t(manages ? 'noneWhy' : 'noneSeen')}
-            </Empty>
-          )
-        }
+        isEmpty={({ counts }) => counts.total === 0}
+        empty={<NoProjects isFiltered={Object.keys(filter).length > 0} add={add} />}
       >
         {({ projects, counts, totalCost }) => (
           <div className="stack">
             <ProjectCounts counts={counts} totalCost={totalCost} />
             <ProjectTable projects={projects} />
+            <ProjectPager total={counts.total} />
           </div>
         )}
       </Await>
@@ -97,5 +85,26 @@ export function ProjectsPage() {
         <ProjectForm onDone={() => setAdding(false)} />
       </Dialog>
     </>
+  );
+}
+
+function NoProjects({ isFiltered, add }: { isFiltered: boolean; add: React.ReactNode }) {
+  const t = useWords(words);
+  const navigate = useNavigate();
+  return isFiltered ? (
+    <Empty
+      title={t('nothing')}
+      actions={
+        <Button variant="default" onClick={() => navigate({ to: '/projects', search: {} })}>
+          {t('clear')}
+        </Button>
+      }
+    >
+      {t('nothingWhy')}
+    </Empty>
+  ) : (
+    <Empty title={t('none')} actions={add}>
+      {t(add ? 'noneWhy' : 'noneSeen')}
+    </Empty>
   );
 }

@@ -1,4 +1,4 @@
-import type { MilestoneStanding, ProjectStanding } from '../../../features/projects/contract.ts';
+import type { ProjectStanding } from '../../../features/projects/contract.ts';
 import { useFormat } from '../../format.ts';
 import { useWords } from '../../i18n.ts';
 import { words } from './words.ts';
@@ -9,34 +9,19 @@ const LOOKS: Record<ProjectStanding, [string, string]> = {
   finished: ['tag good', '✓'],
   halted: ['tag', '■'],
 };
-const MILESTONE_LOOKS: Record<MilestoneStanding, [string, string]> = {
-  overdue: ['tag bad', '▲'],
-  near: ['tag warn', '◆'],
-  waiting: ['tag info', '●'],
-  reached: ['tag good', '✓'],
-  reached_late: ['tag warn', '✓'],
-};
 
-type Late = { daysLate: number };
-
-function Tag({ look: [look, shape], word, daysLate }: Late & { look: [string, string]; word: string }) {
+export function StandingTag({
+  of: { standing, daysLate },
+}: {
+  of: { standing: ProjectStanding; daysLate: number };
+}) {
+  const t = useWords(words);
   const f = useFormat();
+  const [look, shape] = LOOKS[standing];
   return (
     <span className={look}>
-      <span aria-hidden="true">{shape}</span> {word}
-      {daysLate > 0 && ` · ${f.span(daysLate)}`}
+      <span aria-hidden="true">{shape}</span> {t(`standing_${standing}`)}
+      {daysLate > 0 && ` ${f.span(daysLate)}`}
     </span>
-  );
-}
-
-export function StandingTag({ of }: { of: Late & { standing: ProjectStanding } }) {
-  const t = useWords(words);
-  return <Tag look={LOOKS[of.standing]} word={t(`standing_${of.standing}`)} daysLate={of.daysLate} />;
-}
-
-export function MilestoneTag({ of }: { of: Late & { standing: MilestoneStanding } }) {
-  const t = useWords(words);
-  return (
-    <Tag look={MILESTONE_LOOKS[of.standing]} word={t(`milestone_${of.standing}`)} daysLate={of.daysLate} />
   );
 }
