@@ -1632,6 +1632,53 @@ create policy body on body to plenum_app using ((id = plenum_body()));
 create policy owner on body to current_user using (true) with check (true);
 grant select, update on body to plenum_app;
 
+create table capital_carry_over (
+  body_id uuid not null,
+  line_id uuid not null,
+  carried numeric not null,
+  cancelled numeric not null,
+  carry_case text,
+  payable_until date,
+  decided_on date not null,
+  document_id uuid,
+  document_number text,
+  PRIMARY KEY (body_id, line_id),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, document_id) REFERENCES document(body_id, id),
+  FOREIGN KEY (body_id, line_id) REFERENCES capital_line(body_id, id),
+  CHECK (((carried > (0)::numeric) = (carry_case IS NOT NULL))),
+  CHECK ((cancelled >= (0)::numeric)),
+  CHECK ((carried >= (0)::numeric))
+);
+CREATE INDEX capital_carry_over_document ON public.capital_carry_over USING btree (body_id, document_id);
+alter table capital_carry_over enable row level security;
+alter table capital_carry_over force row level security;
+create policy body on capital_carry_over to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on capital_carry_over to current_user using (true) with check (true);
+grant delete, insert, select, update on capital_carry_over to plenum_app;
+
+create table capital_explanation (
+  body_id uuid not null,
+  plan_id uuid not null,
+  finding_key text not null,
+  text text not null,
+  document_id uuid,
+  made_by uuid,
+  made_at timestamp with time zone not null,
+  PRIMARY KEY (body_id, plan_id, finding_key),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, document_id) REFERENCES document(body_id, id),
+  FOREIGN KEY (body_id, made_by) REFERENCES person(body_id, id),
+  FOREIGN KEY (body_id, plan_id) REFERENCES capital_plan(body_id, id) ON DELETE CASCADE
+);
+CREATE INDEX capital_explanation_document ON public.capital_explanation USING btree (body_id, document_id);
+CREATE INDEX capital_explanation_made_by ON public.capital_explanation USING btree (body_id, made_by);
+alter table capital_explanation enable row level security;
+alter table capital_explanation force row level security;
+create policy body on capital_explanation to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on capital_explanation to current_user using (true) with check (true);
+grant delete, insert, select, update on capital_explanation to plenum_app;
+
 create table capital_line (
   body_id uuid not null,
   id uuid not null,
@@ -1742,6 +1789,27 @@ create policy body on capital_plan_source to plenum_app using ((body_id = ( SELE
 create policy owner on capital_plan_source to current_user using (true) with check (true);
 grant delete, insert, select, update on capital_plan_source to plenum_app;
 
+create table capital_plan_step (
+  body_id uuid not null,
+  plan_id uuid not null,
+  step text not null,
+  decided_on date not null,
+  document_id uuid,
+  document_number text,
+  note text,
+  PRIMARY KEY (body_id, plan_id, step),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, document_id) REFERENCES document(body_id, id),
+  FOREIGN KEY (body_id, plan_id) REFERENCES capital_plan(body_id, id) ON DELETE CASCADE,
+  CHECK ((step = ANY (ARRAY['opinion'::text, 'decision'::text, 'assignment'::text])))
+);
+CREATE INDEX capital_plan_step_document ON public.capital_plan_step USING btree (body_id, document_id);
+alter table capital_plan_step enable row level security;
+alter table capital_plan_step force row level security;
+create policy body on capital_plan_step to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on capital_plan_step to current_user using (true) with check (true);
+grant delete, insert, select, update on capital_plan_step to plenum_app;
+
 create table capital_plan_version (
   body_id uuid not null,
   plan_id uuid not null,
@@ -1767,6 +1835,62 @@ alter table capital_plan_version force row level security;
 create policy body on capital_plan_version to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
 create policy owner on capital_plan_version to current_user using (true) with check (true);
 grant delete, insert, select, update on capital_plan_version to plenum_app;
+
+create table capital_transfer (
+  body_id uuid not null,
+  id uuid not null,
+  plan_id uuid not null,
+  reason text not null,
+  state text not null default 'proposed'::text,
+  proposed_by uuid,
+  proposed_at timestamp with time zone not null,
+  decided_on date,
+  document_id uuid,
+  document_number text,
+  note text,
+  version integer,
+  PRIMARY KEY (body_id, id),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, document_id) REFERENCES document(body_id, id),
+  FOREIGN KEY (body_id, plan_id) REFERENCES capital_plan(body_id, id) ON DELETE CASCADE,
+  FOREIGN KEY (body_id, proposed_by) REFERENCES person(body_id, id),
+  CHECK (((state = 'decided'::text) = (version IS NOT NULL))),
+  CHECK ((state = ANY (ARRAY['proposed'::text, 'decided'::text, 'rejected'::text, 'withdrawn'::text])))
+);
+CREATE INDEX capital_transfer_document ON public.capital_transfer USING btree (body_id, document_id);
+CREATE INDEX capital_transfer_plan ON public.capital_transfer USING btree (body_id, plan_id);
+CREATE INDEX capital_transfer_proposed_by ON public.capital_transfer USING btree (body_id, proposed_by);
+alter table capital_transfer enable row level security;
+alter table capital_transfer force row level security;
+create policy body on capital_transfer to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on capital_transfer to current_user using (true) with check (true);
+grant delete, insert, select, update on capital_transfer to plenum_app;
+
+create table capital_transfer_move (
+  body_id uuid not null,
+  transfer_id uuid not null,
+  ordinal integer not null,
+  from_project_id uuid not null,
+  to_project_id uuid not null,
+  source text not null,
+  kind text not null,
+  programme text,
+  amount numeric not null,
+  PRIMARY KEY (body_id, transfer_id, ordinal),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, from_project_id) REFERENCES project(body_id, id),
+  FOREIGN KEY (body_id, to_project_id) REFERENCES project(body_id, id),
+  FOREIGN KEY (body_id, transfer_id) REFERENCES capital_transfer(body_id, id) ON DELETE CASCADE,
+  CHECK ((amount > (0)::numeric)),
+  CHECK ((from_project_id <> to_project_id))
+);
+CREATE INDEX capital_transfer_move_from ON public.capital_transfer_move USING btree (body_id, from_project_id);
+CREATE INDEX capital_transfer_move_to ON public.capital_transfer_move USING btree (body_id, to_project_id);
+alter table capital_transfer_move enable row level security;
+alter table capital_transfer_move force row level security;
+create policy body on capital_transfer_move to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on capital_transfer_move to current_user using (true) with check (true);
+grant delete, insert, select, update on capital_transfer_move to plenum_app;
 
 create table cascade_duty (
   body_id uuid not null,

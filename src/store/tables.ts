@@ -18,11 +18,16 @@ export type Database = {
   band_scheme: BandSchemeTable;
   baseline: BaselineTable;
   body: BodyTable;
+  capital_carry_over: CapitalCarryOverTable;
+  capital_explanation: CapitalExplanationTable;
   capital_line: CapitalLineTable;
   capital_line_change: CapitalLineChangeTable;
   capital_plan: CapitalPlanTable;
   capital_plan_source: CapitalPlanSourceTable;
+  capital_plan_step: CapitalPlanStepTable;
   capital_plan_version: CapitalPlanVersionTable;
+  capital_transfer: CapitalTransferTable;
+  capital_transfer_move: CapitalTransferMoveTable;
   cascade_duty: CascadeDutyTable;
   cascade_review: CascadeReviewTable;
   cascade_submission: CascadeSubmissionTable;
@@ -373,6 +378,28 @@ type BodyTable = {
   approvals: Generated<string>;
 };
 
+type CapitalCarryOverTable = {
+  body_id: string;
+  line_id: string;
+  carried: string;
+  cancelled: string;
+  carry_case: string | null;
+  payable_until: string | null;
+  decided_on: string;
+  document_id: string | null;
+  document_number: string | null;
+};
+
+type CapitalExplanationTable = {
+  body_id: string;
+  plan_id: string;
+  finding_key: string;
+  text: string;
+  document_id: string | null;
+  made_by: string | null;
+  made_at: string;
+};
+
 type CapitalLineTable = {
   body_id: string;
   id: string;
@@ -431,6 +458,16 @@ type CapitalPlanSourceTable = {
   added: string;
 };
 
+type CapitalPlanStepTable = {
+  body_id: string;
+  plan_id: string;
+  step: string;
+  decided_on: string;
+  document_id: string | null;
+  document_number: string | null;
+  note: string | null;
+};
+
 type CapitalPlanVersionTable = {
   body_id: string;
   plan_id: string;
@@ -442,6 +479,33 @@ type CapitalPlanVersionTable = {
   changed_lines: Generated<number>;
   made_by: string | null;
   made_at: string;
+};
+
+type CapitalTransferTable = {
+  body_id: string;
+  id: string;
+  plan_id: string;
+  reason: string;
+  state: Generated<string>;
+  proposed_by: string | null;
+  proposed_at: string;
+  decided_on: string | null;
+  document_id: string | null;
+  document_number: string | null;
+  note: string | null;
+  version: number | null;
+};
+
+type CapitalTransferMoveTable = {
+  body_id: string;
+  transfer_id: string;
+  ordinal: number;
+  from_project_id: string;
+  to_project_id: string;
+  source: string;
+  kind: string;
+  programme: string | null;
+  amount: string;
 };
 
 type CascadeDutyTable = {

@@ -1,10 +1,10 @@
 // The results of checking a plan, or lines proposed for it.
 import { z } from 'zod';
 import { Id, Instant } from '../../../kernel/schemas.ts';
-import { ProjectRef, Ref } from './plan.ts';
+import { DocumentRef, ProjectRef, Ref } from './plan.ts';
 import { Source } from './terms.ts';
 
-export const Bilingual = z.object({ vi: z.string(), en: z.string() });
+const Bilingual = z.object({ vi: z.string(), en: z.string() });
 
 /** A line with one of these cannot be saved. */
 const REFUSALS = [
@@ -28,6 +28,7 @@ export const WARNINGS = [
   'too_many_years',
   'order_of_allotment',
   'debt_for_works',
+  'carried_above_unpaid',
 ] as const;
 export type Warning = (typeof WARNINGS)[number];
 
@@ -48,7 +49,7 @@ export const Finding = z.object({
   explanation: z
     .object({
       text: z.string(),
-      document: z.object({ id: Id, symbol: z.string().nullable(), title: z.string() }).nullable(),
+      document: DocumentRef.nullable(),
       by: Ref.nullable(),
       at: Instant,
     })

@@ -10,6 +10,8 @@ export const PlanKind = z.enum(['medium_term', 'yearly']);
 export type PlanKind = z.output<typeof PlanKind>;
 
 export const Ref = z.object({ id: Id, name: z.string() });
+export const DocumentRef = z.object({ id: Id, symbol: z.string().nullable(), title: z.string() });
+export type DocumentRef = z.output<typeof DocumentRef>;
 export const ProjectRef = z.object({ id: Id, code: z.string(), name: z.string() });
 export type ProjectRef = z.output<typeof ProjectRef>;
 

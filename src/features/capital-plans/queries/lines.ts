@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
 import type { Context } from '../../../store/context.ts';
 import { visibleProject } from '../../projects/index.ts';
-import type { CapitalLine, ProjectRef } from '../contract.ts';
+import type { CapitalLine, PlanHead, ProjectRef } from '../contract.ts';
 import type { StoredLine } from '../rules/lines.ts';
 
 export const isAnyOf = (column: string, ids: readonly string[]) =>
@@ -63,19 +63,33 @@ export const listCapitalLines = (
   return readLines(query);
 };
 
+/** Capital belongs to the year that allotted it. For `capital_line as y` of the yearly plan `yn`. */
+export const YEAR_OF_ORIGIN = sql<number>`(yn.first_year - (y.kind = 'carried_over')::int)`;
+
+const paidInYears = ({ firstYear, lastYear }: PlanHead) => sql<string>`(
+  select coalesce(sum(y.paid), 0) from capital_line y join capital_plan yn on yn.id = y.plan_id
+  where y.project_id = l.project_id and y.source = l.source and y.programme is not distinct from l.programme
+    and y.kind <> 'other' and yn.kind = 'yearly' and ${YEAR_OF_ORIGIN} between ${firstYear} and ${lastYear})`;
+
 /** `lock` keeps a payment from being reported between the check of a line and its change. */
 export const selectStoredLines = (
   { db }: Context,
-  planId: string,
-  projectIds: readonly string[],
+  plan: PlanHead,
+  of: { projectIds: readonly string[] } | { lineIds: readonly string[] },
   { lock = false } = {},
 ): Promise<StoredLine[]> => {
   const query = db
-    .selectFrom('capital_line')
+    .selectFrom('capital_line as l')
     .select(['id', 'project_id as projectId', 'source', 'kind', 'programme', 'assigned', 'added', 'adjusted'])
-    .select(['priority', 'payable_until as payableUntil', 'paid', 'reported_month as reportedMonth'])
-    .where('plan_id', '=', planId)
-    .where(isAnyOf('project_id', projectIds))
+    .select(['priority', 'payable_until as payableUntil', 'reported_month as reportedMonth'])
+    .select((plan.kind === 'yearly' ? sql<string>`l.paid` : paidInYears(plan)).as('paid'))
+    .select(
+      sql`coalesce((select o.carried + o.cancelled from capital_carry_over o where o.line_id = l.id), 0)`.as(
+        'closed',
+      ),
+    )
+    .where('plan_id', '=', plan.id)
+    .where('lineIds' in of ? isAnyOf('l.id', of.lineIds) : isAnyOf('l.project_id', of.projectIds))
     .orderBy('id')
     .$castTo<StoredLine>();
   return (lock ? query.forNoKeyUpdate() : query).execute();

@@ -2,11 +2,11 @@
 import { sql } from 'kysely';
 import { newId } from '../../../kernel/ids.ts';
 import type { Context } from '../../../store/context.ts';
-import type { DecidedTotal, PlanHead } from '../contract.ts';
+import type { DecidedTotal, PlanHead, Version } from '../contract.ts';
 import type { LineChange } from '../rules/lines.ts';
 
-export type NewVersion = {
-  kind: 'created' | 'totals' | 'lines' | 'transfer' | 'carry_over';
+type NewVersion = {
+  kind: Version['kind'];
   reason: string | null;
   documentId?: string | null | undefined;
   totals?: readonly DecidedTotal[];

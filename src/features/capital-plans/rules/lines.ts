@@ -6,7 +6,14 @@ import type { CapitalLine, LineInput, PlanHead } from '../contract.ts';
 
 export type LineKey = Pick<CapitalLine, 'projectId' | 'source' | 'kind' | 'programme'>;
 export type LineValues = Pick<CapitalLine, 'assigned' | 'added' | 'adjusted' | 'priority' | 'payableUntil'>;
-export type StoredLine = LineKey & LineValues & Pick<CapitalLine, 'id' | 'paid' | 'reportedMonth'>;
+export type StoredLine = LineKey &
+  LineValues &
+  Pick<CapitalLine, 'id' | 'reportedMonth'> & {
+    /** For a line of a medium-term plan: what the yearly plans paid from it. */
+    paid: DecimalString;
+    /** Carried into the next year or cancelled. */
+    closed: DecimalString;
+  };
 /** `before` is null for a new line, `after` for a removed one. */
 export type LineChange = LineKey & { index: number; before: StoredLine | null; after: LineValues | null };
 

@@ -9,12 +9,12 @@ import { keyOfLine, type LineChange, plannedOf } from './lines.ts';
 type Refusal = [check: Finding['check'], message: Words];
 
 const refuseRemoval = ({ before }: LineChange): Refusal | null =>
-  before && (before.reportedMonth !== null || !decimal(before.paid).isZero())
+  before && (before.reportedMonth !== null || decimal(before.paid).plus(before.closed).gt(0))
     ? [
         'line_in_use',
         {
-          vi: 'Dòng đã có báo cáo giải ngân nên không xóa được; hãy điều chỉnh giảm vốn',
-          en: 'The line has disbursement reports and cannot be removed; reduce its capital instead',
+          vi: 'Dòng đã có số giải ngân, kéo dài hoặc hủy vốn nên không xóa được; hãy điều chỉnh giảm vốn',
+          en: 'The line has payments, carried-over or cancelled capital and cannot be removed; reduce its capital instead',
         },
       ]
     : null;
@@ -59,13 +59,18 @@ const refuseAmount = ({ before, after }: LineChange): Refusal | null => {
         en: `The plan after the change is ${plan.en}; a decrease cannot exceed what was assigned`,
       },
     ];
-  if (!before || planned.gte(before.paid)) return null;
-  const paid = inBillions(before.paid);
+  if (!before || planned.gte(plannedOf(before))) return null;
+  const used = decimal(before.paid).plus(before.closed);
+  if (planned.gte(used)) return null;
+  const paid = inBillions(used);
+  const how = used.eq(before.paid)
+    ? { vi: 'đã giải ngân', en: 'paid' }
+    : { vi: 'đã giải ngân, kéo dài hoặc hủy', en: 'paid, carried over or cancelled' };
   return [
     'below_paid',
     {
-      vi: `Kế hoạch ${plan.vi} thấp hơn số đã giải ngân ${paid.vi}`,
-      en: `The plan of ${plan.en} is below the ${paid.en} already paid`,
+      vi: `Kế hoạch ${plan.vi} thấp hơn số ${how.vi} ${paid.vi}`,
+      en: `The plan of ${plan.en} is below the ${paid.en} already ${how.en}`,
     },
   ];
 };

@@ -1,6 +1,6 @@
 import { decimal } from '../../../kernel/decimal.ts';
 import { newId } from '../../../kernel/ids.ts';
-import { invalidField, Problem } from '../../../kernel/problem.ts';
+import { invalidField, Problem, ruleBroken } from '../../../kernel/problem.ts';
 import type { Context } from '../../../store/context.ts';
 import type { Verb } from '../../slice.ts';
 import type { contract, DecidedTotal, PlanHead } from '../contract.ts';
@@ -72,6 +72,25 @@ export const createCapitalPlan: Verb<typeof contract.createCapitalPlan> = async 
   await writeVersion(ctx, plan, { kind: 'created', reason: null, totals: [] });
   recordPlanEvent(ctx, plan, 'capital_plans.create');
   return summarizePlan(ctx, plan);
+};
+
+export const deleteCapitalPlan: Verb<typeof contract.deleteCapitalPlan> = async (ctx, { id }) => {
+  const plan = await getPlanRow(ctx, id, { lock: true });
+  if (
+    await ctx.db
+      .selectFrom('capital_line_change')
+      .select('version')
+      .where('plan_id', '=', id)
+      .limit(1)
+      .executeTakeFirst()
+  )
+    throw ruleBroken('plan_in_use', {
+      vi: 'Kế hoạch đã có dòng vốn nên được giữ lại cùng các phiên bản của nó',
+      en: 'The plan has had lines, so it is kept with its versions',
+    });
+  await ctx.db.deleteFrom('capital_plan').where('id', '=', id).execute();
+  recordPlanEvent(ctx, plan, 'capital_plans.delete');
+  return {};
 };
 
 const areSame = (stored: readonly DecidedTotal[], totals: readonly DecidedTotal[]): boolean =>

@@ -25,7 +25,7 @@ export const prepareChanges = async (
   lines: readonly LineInput[],
 ): Promise<LineChange[]> => {
   const projectIds = lines.map((line) => line.projectId);
-  const changes = toChanges(await selectStoredLines(ctx, plan.id, projectIds, { lock: true }), lines);
+  const changes = toChanges(await selectStoredLines(ctx, plan, { projectIds }, { lock: true }), lines);
   const refusals = findRefusals(plan, changes, await selectProjectRefs(ctx, projectIds));
   const [first] = refusals;
   if (first)

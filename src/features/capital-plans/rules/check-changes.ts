@@ -1,0 +1,29 @@
+// The warnings that a plan would have after proposed changes, each placed at the proposed line that it concerns.
+import type { Finding } from '../contract.ts';
+import type { PlanFacts } from './check-facts.ts';
+import { checkPlan } from './check-plan.ts';
+import { keyOfLine, type LineChange, plannedOf } from './lines.ts';
+
+const withChanges = (facts: PlanFacts, changes: readonly LineChange[]): PlanFacts => {
+  const lines = new Map(facts.lines.map((line) => [keyOfLine(line), line]));
+  for (const { after, before: _, index: __, ...key } of changes)
+    if (after) lines.set(keyOfLine(key), { ...key, planned: plannedOf(after), priority: after.priority });
+    else lines.delete(keyOfLine(key));
+  return { ...facts, lines: [...lines.values()] };
+};
+
+/** Those of the changed projects and sources, and new ones elsewhere. */
+export const checkChanges = (facts: PlanFacts, changes: readonly LineChange[]): Finding[] => {
+  const known = new Set(checkPlan(facts).map((finding) => finding.key));
+  const changesOf = Map.groupBy(changes, (change) => change.projectId);
+  const sources = new Set(changes.map((change) => change.source));
+  return checkPlan(withChanges(facts, changes)).flatMap((finding) => {
+    const { projectId, source, check } = finding;
+    if (projectId === null) return source && sources.has(source) ? [finding] : [];
+    const own = changesOf.get(projectId)?.filter((change) => source === null || change.source === source);
+    const kind = check === 'carried_above_unpaid' ? 'carried_over' : 'current';
+    const change = own?.find((one) => one.kind === kind) ?? own?.[0];
+    if (change) return [{ ...finding, index: change.index }];
+    return known.has(finding.key) ? [] : [finding];
+  });
+};

@@ -1,0 +1,45 @@
+// Runs all checks of a plan and adds to each finding its legal basis and the exception that the law allows.
+import type { Words } from '../../../kernel/problem.ts';
+import { type Finding, WARNINGS, type Warning } from '../contract.ts';
+import type { PlanFacts } from './check-facts.ts';
+import { checkOrder } from './check-order.ts';
+import { checkProject } from './check-project.ts';
+import { checkSources } from './check-sources.ts';
+import { findLawOf } from './law.ts';
+
+const EXCEPTIONS: Partial<Record<Warning, Words>> = {
+  not_in_medium_term: {
+    vi: 'Dự án khẩn cấp và dự án dùng vốn ODA không hoàn lại không cần có trong danh mục trung hạn.',
+    en: 'Emergency projects and projects on ODA grants need not be in the medium-term list.',
+  },
+  order_of_allotment: {
+    vi: 'Có thể giải trình khi dự án xếp trước chưa đủ thủ tục hoặc chưa cần vốn trong kỳ này.',
+    en: 'Can be explained where the earlier project is not ready for capital, or needs none in this plan.',
+  },
+};
+
+export const checkPlan = (facts: PlanFacts): Finding[] => {
+  const law = findLawOf(facts.plan.firstYear);
+  const exceptions = { ...EXCEPTIONS, too_many_years: law?.value.moreYears };
+  const linesOf = Map.groupBy(facts.lines, (line) => line.projectId);
+  const ofProjects = [...facts.projects.values()].flatMap((project) => {
+    const lines = linesOf.get(project.id);
+    // In a medium-term plan, a project that is missing from the list can still have debt for works.
+    return lines || facts.plan.kind === 'medium_term' ? checkProject(facts, project, lines ?? []) : [];
+  });
+  return [...checkSources(facts), ...ofProjects, ...(law ? checkOrder(facts) : [])]
+    .sort((a, b) => WARNINGS.indexOf(a.check) - WARNINGS.indexOf(b.check))
+    .map(({ extent, ...found }) => {
+      const project = found.projectId === null ? undefined : facts.projects.get(found.projectId);
+      return {
+        ...found,
+        key: [found.check, found.projectId, found.source, extent.toString()].join('/'),
+        severity: 'warning',
+        index: null,
+        project: project ? { id: project.id, code: project.code, name: project.name } : null,
+        basis: law && { text: law.basis, isConfirmed: law.isConfirmed },
+        exception: exceptions[found.check] ?? null,
+        explanation: null,
+      };
+    });
+};
