@@ -2817,6 +2817,110 @@ create policy body on file_piece to plenum_app using ((body_id = ( SELECT plenum
 create policy owner on file_piece to current_user using (true) with check (true);
 grant delete, insert, select, update on file_piece to plenum_app;
 
+create table financial_plan (
+  body_id uuid not null,
+  id uuid not null,
+  kind text not null,
+  first_year integer not null,
+  version integer not null default 0,
+  is_draft boolean not null default true,
+  illustrative boolean not null default false,
+  review text,
+  general_aim text,
+  specific_aims text,
+  measures text,
+  UNIQUE (body_id, kind, first_year),
+  PRIMARY KEY (body_id, id),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  CHECK ((kind = ANY (ARRAY['five_year'::text, 'three_year'::text])))
+);
+alter table financial_plan enable row level security;
+alter table financial_plan force row level security;
+create policy body on financial_plan to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on financial_plan to current_user using (true) with check (true);
+grant delete, insert, select, update on financial_plan to plenum_app;
+
+create table financial_scenario (
+  body_id uuid not null,
+  id uuid not null,
+  plan_id uuid not null,
+  name text not null,
+  driver text not null,
+  growth numeric,
+  shortfall numeric not null,
+  UNIQUE (body_id, plan_id, name),
+  PRIMARY KEY (body_id, id),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, plan_id) REFERENCES financial_plan(body_id, id) ON DELETE CASCADE,
+  CHECK (((shortfall >= (0)::numeric) AND (shortfall <= (100)::numeric))),
+  CHECK ((driver = ANY (ARRAY['revenue'::text, 'grdp'::text])))
+);
+alter table financial_scenario enable row level security;
+alter table financial_scenario force row level security;
+create policy body on financial_scenario to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on financial_scenario to current_user using (true) with check (true);
+grant delete, insert, select, update on financial_scenario to plenum_app;
+
+create table financial_step (
+  body_id uuid not null,
+  plan_id uuid not null,
+  step text not null,
+  done_on date not null,
+  document_id uuid,
+  note text,
+  PRIMARY KEY (body_id, plan_id, step),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, document_id) REFERENCES document(body_id, id),
+  FOREIGN KEY (body_id, plan_id) REFERENCES financial_plan(body_id, id) ON DELETE CASCADE
+);
+CREATE INDEX financial_step_document ON public.financial_step USING btree (body_id, document_id);
+alter table financial_step enable row level security;
+alter table financial_step force row level security;
+create policy body on financial_step to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on financial_step to current_user using (true) with check (true);
+grant delete, insert, select, update on financial_step to plenum_app;
+
+create table financial_value (
+  body_id uuid not null,
+  plan_id uuid not null,
+  version integer not null,
+  row_code text not null,
+  column_code text not null,
+  value numeric,
+  place text,
+  PRIMARY KEY (body_id, plan_id, version, row_code, column_code),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, plan_id, version) REFERENCES financial_version(body_id, plan_id, version) ON DELETE CASCADE
+);
+alter table financial_value enable row level security;
+alter table financial_value force row level security;
+create policy body on financial_value to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on financial_value to current_user using (true) with check (true);
+grant insert, select on financial_value to plenum_app;
+
+create table financial_version (
+  body_id uuid not null,
+  plan_id uuid not null,
+  version integer not null,
+  reason text not null,
+  document_id uuid,
+  file_name text,
+  created_by uuid not null,
+  created_at timestamp with time zone not null,
+  PRIMARY KEY (body_id, plan_id, version),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, created_by) REFERENCES person(body_id, id),
+  FOREIGN KEY (body_id, document_id) REFERENCES document(body_id, id),
+  FOREIGN KEY (body_id, plan_id) REFERENCES financial_plan(body_id, id) ON DELETE CASCADE
+);
+CREATE INDEX financial_version_created_by ON public.financial_version USING btree (body_id, created_by);
+CREATE INDEX financial_version_document ON public.financial_version USING btree (body_id, document_id);
+alter table financial_version enable row level security;
+alter table financial_version force row level security;
+create policy body on financial_version to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on financial_version to current_user using (true) with check (true);
+grant insert, select on financial_version to plenum_app;
+
 create table follow_up_item (
   body_id uuid not null,
   agenda_item_id uuid not null,

@@ -22,6 +22,7 @@ import {
   seedResolutions2022,
   seedValues,
 } from './seed-figures.ts';
+import { seedFinancialPlan } from './seed-financial-plan.ts';
 import { seedGrading } from './seed-grading.ts';
 import { seedMonths } from './seed-months.ts';
 import { seedNextConference } from './seed-next-conference.ts';
@@ -124,6 +125,8 @@ export const loadBenTre = async (store: Store, onStep: Progress = () => {}): Pro
   await seedNextConference(seeder, { ...ids, persons });
   await seedSubmittedAnnouncement(seeder, snapshotId);
   await seedProgramme(seeder, units);
+  onStep('kế hoạch tài chính');
+  await seedFinancialPlan(seeder, documents);
   onStep('xếp loại đơn vị');
   await seedGrading(seeder, units);
 };

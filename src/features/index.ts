@@ -13,6 +13,7 @@ import { disbursements } from './disbursements/index.ts';
 import { documentFigures } from './document-figures/index.ts';
 import { documents } from './documents/index.ts';
 import { exchange } from './exchange/index.ts';
+import { financialPlans } from './financial-plans/index.ts';
 import { forms } from './forms/index.ts';
 import { grading } from './grading/index.ts';
 import { inbox } from './inbox/index.ts';
@@ -75,6 +76,7 @@ export const slices: Slice[] = [
   selfReviews,
   minutes,
   regulations,
+  financialPlans,
   search,
   cascade,
   inbox,

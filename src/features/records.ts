@@ -20,6 +20,7 @@ import * as conferences from './conferences/records.ts';
 import * as disbursements from './disbursements/records.ts';
 import * as documents from './documents/records.ts';
 import * as exchange from './exchange/records.ts';
+import * as financialPlans from './financial-plans/records.ts';
 import * as forms from './forms/records.ts';
 import * as grading from './grading/records.ts';
 import * as inbox from './inbox/records.ts';
@@ -61,6 +62,7 @@ const SLICES = [
   catalogue,
   disbursements,
   exchange,
+  financialPlans,
   forms,
   grading,
   inbox,

@@ -74,6 +74,10 @@ export const RIGHTS = {
   'investment.read': everybody,
   'investment.manage': { administrator: 'all', office: 'all' },
   'investment.report': { administrator: 'all', office: 'all', reporter: 'units' },
+  /** Financial plans that are no longer drafts. */
+  'finance.read': everybody,
+  'finance.drafts': { administrator: 'all', office: 'all', leader: 'all', inspector: 'all' },
+  'finance.manage': { administrator: 'all', office: 'all' },
   'programme.read': everybody,
   'programme.manage': { administrator: 'all', office: 'all' },
   'programme.report': { administrator: 'all', office: 'all', reporter: 'units' },

@@ -64,6 +64,11 @@ export type Database = {
   field_edit: FieldEditTable;
   file: FileTable;
   file_piece: FilePieceTable;
+  financial_plan: FinancialPlanTable;
+  financial_scenario: FinancialScenarioTable;
+  financial_step: FinancialStepTable;
+  financial_value: FinancialValueTable;
+  financial_version: FinancialVersionTable;
   follow_up_item: FollowUpItemTable;
   formula_input: FormulaInputTable;
   grading_mark: GradingMarkTable;
@@ -955,6 +960,60 @@ type FilePieceTable = {
   ordinal: number;
   content: Uint8Array;
   added_at: Generated<string>;
+};
+
+type FinancialPlanTable = {
+  body_id: string;
+  id: string;
+  kind: string;
+  first_year: number;
+  version: Generated<number>;
+  is_draft: Generated<boolean>;
+  illustrative: Generated<boolean>;
+  review: string | null;
+  general_aim: string | null;
+  specific_aims: string | null;
+  measures: string | null;
+};
+
+type FinancialScenarioTable = {
+  body_id: string;
+  id: string;
+  plan_id: string;
+  name: string;
+  driver: string;
+  growth: string | null;
+  shortfall: string;
+};
+
+type FinancialStepTable = {
+  body_id: string;
+  plan_id: string;
+  step: string;
+  done_on: string;
+  document_id: string | null;
+  note: string | null;
+};
+
+type FinancialValueTable = {
+  body_id: string;
+  plan_id: string;
+  version: number;
+  row_code: string;
+  column_code: string;
+  value: string | null;
+  place: string | null;
+};
+
+type FinancialVersionTable = {
+  body_id: string;
+  plan_id: string;
+  version: number;
+  reason: string;
+  document_id: string | null;
+  file_name: string | null;
+  created_by: string;
+  created_at: string;
 };
 
 type FollowUpItemTable = {

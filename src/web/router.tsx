@@ -12,6 +12,7 @@ import { conferenceRoutes } from './pages/conferences/routes.tsx';
 import { documentRoutes } from './pages/documents/routes.tsx';
 import { entryRoutes } from './pages/entry/routes.tsx';
 import { exchangeRoutes } from './pages/exchange/routes.tsx';
+import { financialPlanRoutes } from './pages/financial-plans/routes.tsx';
 import { gradingRoutes } from './pages/grading/routes.tsx';
 import { inboxRoutes } from './pages/inbox/routes.tsx';
 import { indicatorRoutes } from './pages/indicators/routes.tsx';
@@ -66,6 +67,7 @@ const routeTree = rootRoute.addChildren([
     keyProjectsRoute,
     ...programmeRoutes,
     ...cascadeRoutes,
+    ...financialPlanRoutes,
     ...gradingRoutes,
     ...exchangeRoutes,
     ...documentRoutes,

@@ -4,6 +4,7 @@ import { contract as cascade } from '../../src/features/cascade/contract.ts';
 import { contract as conferences } from '../../src/features/conferences/contract.ts';
 import { contract as documents } from '../../src/features/documents/contract.ts';
 import { contract as exchange } from '../../src/features/exchange/contract.ts';
+import { contract as financialPlans } from '../../src/features/financial-plans/contract.ts';
 import { slices } from '../../src/features/index.ts';
 import { contract as indicators } from '../../src/features/indicators/contract.ts';
 import { contract as notices } from '../../src/features/notices/contract.ts';
@@ -297,6 +298,16 @@ const FORMS: Record<string, (world: World) => Promise<Form>> = {
       first: { note: 'Gửi cả tệp' },
       clash: { note: 'Gửi thư' },
       beside: { dueOn: '2021-04-01' },
+    };
+  },
+  'financial-plans.updateFinancialPlan': async (world) => {
+    const plan = { kind: 'five_year', firstYear: 2021 } as const;
+    return {
+      ids: { id: (await world.call('nga', financialPlans.createFinancialPlan, plan)).body.id },
+      opened: { generalAim: null, measures: null },
+      first: { generalAim: 'Tăng thu' },
+      clash: { generalAim: 'Giảm nợ' },
+      beside: { measures: 'Chống thất thu' },
     };
   },
   'exchange.setCentralNames': async (world) => {

@@ -10,6 +10,7 @@ export function InvestmentTabs() {
       tabs={[
         { to: '/investment/key-projects', text: t('keyProjects') },
         { to: '/projects', text: t('projects') },
+        { to: '/investment/financial-plan', text: t('financialPlan') },
       ]}
     />
   );
