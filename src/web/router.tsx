@@ -5,6 +5,7 @@ import { accountRoutes } from './pages/account/routes.tsx';
 import { announcementRoutes } from './pages/announcements/routes.tsx';
 import { approvalRoutes } from './pages/approvals/routes.tsx';
 import { auditRoutes } from './pages/audit/routes.tsx';
+import { capitalPlansRoute } from './pages/capital-plans/routes.tsx';
 import { cascadeRoutes } from './pages/cascade/routes.tsx';
 import { compositeRoutes } from './pages/composites/routes.tsx';
 import { conferencePaperRoutes } from './pages/conference-papers/routes.tsx';
@@ -63,6 +64,7 @@ const routeTree = rootRoute.addChildren([
     ...schemeRoutes,
     ...searchRoutes,
     ...taskRoutes,
+    capitalPlansRoute,
     ...projectRoutes,
     keyProjectsRoute,
     ...programmeRoutes,

@@ -3,6 +3,7 @@
 import { type DemoLine, type Office, seedPayments, seedPlan } from '../../demo-capital.ts';
 import type { Seeder } from '../../seeder.ts';
 import { MEDIUM_TERM_LINES, YEAR_2020_LINES, YEAR_2021_LINES, YEAR_2022_LINES } from './capital-lines.ts';
+import { seedPlanDecisions } from './seed-plan-decisions.ts';
 
 const SHARES_2020 = new Map([
   [6, 0.3],
@@ -51,4 +52,5 @@ export const seedCapital = async (seeder: Seeder, projects: ReadonlyMap<string, 
     registered,
   });
   await yearly(2022, '2021-11-30 07:45', YEAR_2022_LINES);
+  await seedPlanDecisions(office);
 };

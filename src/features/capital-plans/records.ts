@@ -6,6 +6,7 @@ export const records = {
     name: { vi: 'kế hoạch vốn', en: 'capital plan' },
     plural: { vi: 'Kế hoạch vốn', en: 'Capital plans' },
     read: 'investment.read',
+    page: '/investment/plans',
     shownIn: ['/api/key-projects', '/api/capital-plans', '/api/disbursements'],
     isApartFromFigures: true,
   },

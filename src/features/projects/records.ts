@@ -8,7 +8,7 @@ export const records = {
     read: 'projects.read',
     page: '/projects/:id',
     isSearchable: true,
-    shownIn: ['/api/projects', '/api/key-projects', '/api/tasks'],
+    shownIn: ['/api/projects', '/api/key-projects', '/api/tasks', '/api/capital-plans'],
     hasReaders: true,
     isApartFromFigures: true,
     webhookTopic: 'projects',
