@@ -77,4 +77,5 @@ export const SHOWS_FIGURES = [
   '/api/report-dues',
   '/api/submissions',
   '/api/entry-grid',
+  '/api/investment-indicators',
 ] as const;

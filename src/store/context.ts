@@ -37,6 +37,8 @@ export type Context = {
    * must be awaited.
    */
   reportProgress: (done: number, total: number) => Promise<void>;
+  /** Runs work at the end of the transaction, once for each key however often it is requested. */
+  beforeCommit: (key: string, work: () => Promise<unknown>) => void;
   /** Runs work in separate transactions after the commit, before transact() returns. The process may end before it. */
   afterCommit: (work: AfterCommit) => void;
 };
@@ -106,6 +108,7 @@ const transactOnce = async <T>(
     await setSecurityContext(db, caller.body.id, now, options.readOnly ?? false);
     const noted: NewEvent[] = [];
     const later: AfterCommit[] = [];
+    const closing = new Map<string, () => Promise<unknown>>();
     const result = await work({
       db,
       body: caller.body,
@@ -115,8 +118,10 @@ const transactOnce = async <T>(
       secret: store.secret ?? PROCESS_SECRET,
       record: (event) => noted.push(event),
       reportProgress: caller.reportProgress ?? (async () => {}),
+      beforeCommit: (key, last) => closing.set(key, last),
       afterCommit: (next) => later.push(next),
     });
+    for (const last of closing.values()) await last();
     const author = authorOf(caller.actor, caller.authorName);
     const seq = await appendEvents(db, caller.body.id, author, now, noted);
     if (seq !== null) await publishChange(db, caller.body.id, seq, noted);

@@ -14,6 +14,7 @@ export { listDescribed } from './queries/catalogue-fields.ts';
 export { listCompositeRows } from './queries/composites.ts';
 export { selectReportDues } from './queries/dues.ts';
 export { listEffectiveValues, listYearValues } from './queries/effective-values.ts';
+export { listFedIndicators, setFeed } from './queries/feeds.ts';
 export { lockReporting } from './queries/locked-cells.ts';
 export { listOwing } from './queries/owing.ts';
 export { openRestated } from './queries/restated.ts';
@@ -23,6 +24,7 @@ export { findTouched, type Touched } from './queries/touched.ts';
 export { type DatedUnit, findUnits, getRootUnit, listAllUnits, listUnitCodes } from './queries/units.ts';
 export { listBestValues, selectValues } from './queries/values.ts';
 export { MAIN_HIERARCHY } from './rules/calculator.ts';
+export type { FedFigure } from './rules/feed.ts';
 export { openGeography } from './rules/restating.ts';
 export type { EffectiveValue } from './rules/year-figures.ts';
 export {
@@ -35,6 +37,7 @@ export {
 } from './rules.ts';
 export { createIndicator, createIndicatorAs } from './verbs/create-indicator.ts';
 export { createDimension, updateDimension } from './verbs/dimensions.ts';
+export { compareFeed, type Feed, type FeedHold, writeFeed } from './verbs/feed-values.ts';
 export { keepComposite } from './verbs/keep-composite.ts';
 export { firmerEntries, nothingToPromote } from './verbs/promote-values.ts';
 export { reportValues } from './verbs/report-values.ts';

@@ -22,6 +22,7 @@ export const records = {
       '/api/unit-scorecard',
       '/api/insights',
       '/api/entry-grid',
+      '/api/investment-indicators',
     ],
   },
   value: {

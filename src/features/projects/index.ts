@@ -6,6 +6,6 @@ import { verbs } from './verbs.ts';
 
 export { listProjectDetails } from './queries/details.ts';
 export { visibleTo as visibleProject } from './queries/visibility.ts';
-export { findLikelyDuplicates } from './rules.ts';
+export { findLikelyDuplicates, milestoneStanding, projectStanding } from './rules.ts';
 export { type ProjectDraft, saveProjects } from './verbs/save-projects.ts';
 export const projects = slice({ name: 'projects', contract, verbs, edits, prepare: prepareProjectsImport });

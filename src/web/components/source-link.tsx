@@ -20,6 +20,23 @@ export function SourceLink({ source, children }: { source: Source; children?: Re
   );
 }
 
+/** For a figure computed from other records: the page that shows them. */
+export function SourcePageLink({ page }: { page: string }) {
+  const t = useWords(words);
+  return <a href={`/app${page}`}>{t('computedFromInvestment')}</a>;
+}
+
+/** The source of a figure: the page it is computed from, else its document, else the person who reported it. */
+export function FigureSource({ figure }: { figure: SourcedFigure }) {
+  if (figure.sourcePage) return <SourcePageLink page={figure.sourcePage} />;
+  return figure.source ? <SourceLink source={figure.source} /> : figure.reportedBy?.name;
+}
+type SourcedFigure = {
+  source: Source | null;
+  sourcePage?: string | undefined;
+  reportedBy: { name: string } | null;
+};
+
 /** The document with the quoted sentence, if it is known. */
 export function SourceQuote({ source }: { source: Source | null }) {
   const t = useWords(words);

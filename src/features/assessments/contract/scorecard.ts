@@ -63,6 +63,7 @@ const Result = z.object({
   reportedBy: PersonRef.nullable(),
   reportedAt: Instant.nullable(),
   source: SourceRef.nullable(),
+  sourcePage: z.string().optional(),
   /** Snapshots from before computed figures do not have these three. */
   how: z.enum(FIGURE_HOWS).default('own'),
   madeOf: MadeOf.nullable().default(null),

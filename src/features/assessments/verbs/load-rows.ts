@@ -111,6 +111,7 @@ const ofValue = (value: Value): Figure => ({
   reportedBy: value.reportedBy,
   reportedAt: value.reportedAt,
   source: value.source,
+  ...(value.sourcePage && { sourcePage: value.sourcePage }),
   how: 'own',
   madeOf: null,
   unitCount: 1,

@@ -3,6 +3,7 @@ import { sql } from 'kysely';
 import { newId } from '../../../kernel/ids.ts';
 import type { Context } from '../../../store/context.ts';
 import type { DecidedTotal, PlanHead, Version } from '../contract.ts';
+import { refreshInvestmentIndicators } from '../../investment-indicators/index.ts';
 import type { LineChange } from '../rules/lines.ts';
 
 type NewVersion = {
@@ -81,5 +82,6 @@ export const writeVersion = async (ctx: Context, plan: PlanHead, next: NewVersio
     .execute();
   if (totals) await writeTotals(ctx, plan.id, totals);
   if (changes.length) await writeLines(ctx, plan.id, version, changes);
+  if (plan.kind === 'yearly') refreshInvestmentIndicators(ctx, plan.firstYear);
   return version;
 };

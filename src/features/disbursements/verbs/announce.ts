@@ -1,7 +1,8 @@
-// The audit events and notices that follow a report.
+// The audit events, notices and indicator figures that follow a report.
 import { newId } from '../../../kernel/ids.ts';
 import { firstOf } from '../../../kernel/must-get.ts';
 import type { Context } from '../../../store/context.ts';
+import { refreshInvestmentIndicators } from '../../investment-indicators/index.ts';
 import { listPersonsWithRole, notify } from '../../notices/index.ts';
 import type { StoredLine } from '../queries/series.ts';
 import { formatMonth } from '../rules/calendar.ts';
@@ -42,6 +43,7 @@ const notifyOfDecreases = async (ctx: Context, lines: readonly Changed[]): Promi
 export const announceFigures = async (ctx: Context, changed: readonly Changed[]): Promise<void> => {
   for (const [planId, lines] of Map.groupBy(changed, (line) => line.planId)) {
     const { year } = firstOf(lines);
+    refreshInvestmentIndicators(ctx, year);
     const months = [...new Set(lines.flatMap(({ changes }) => changes.map(({ entry }) => entry.month)))];
     ctx.record({
       verb: 'disbursements.report',

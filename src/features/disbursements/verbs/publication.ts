@@ -4,6 +4,7 @@ import { ruleBroken } from '../../../kernel/problem.ts';
 import type { Context } from '../../../store/context.ts';
 import { json } from '../../../store/json.ts';
 import { refuseSecretWords } from '../../documents/index.ts';
+import { refreshInvestmentIndicators } from '../../investment-indicators/index.ts';
 import type { Verb } from '../../slice.ts';
 import type { contract, Reconciliation, Summary } from '../contract.ts';
 import { selectPublications } from '../queries/publications.ts';
@@ -93,6 +94,7 @@ export const publishDisbursement: Verb<typeof contract.publishDisbursement> = as
     objectId: plan.id,
     data: { month: formatMonth(year, month), paid: summary.total.paid },
   });
+  refreshInvestmentIndicators(ctx, year);
   return { id };
 };
 
@@ -122,5 +124,6 @@ export const reopenDisbursement: Verb<typeof contract.reopenDisbursement> = asyn
     objectId: plan.id,
     data: { month: name, reason },
   });
+  refreshInvestmentIndicators(ctx, year);
   return { months: reopened.map((one) => one.month).sort((a, b) => a - b) };
 };

@@ -56,6 +56,8 @@ export const Indicator = IndicatorRef.extend({
   formula: z.string().nullable(),
   /** Set for a part of another indicator: the figures for one member of a dimension. */
   partOf: NamedRef.extend({ member: NamedRef, dimension: NamedRef }).nullable(),
+  /** Set while its figures are computed from other records: "investment.paid". */
+  feed: z.string().optional(),
   synonyms: z.array(z.string()),
   /** Set when this indicator is the yearly growth of another one. */
   growthOf: z.object({ id: Id, code: z.string(), nameVi: z.string() }).nullable(),

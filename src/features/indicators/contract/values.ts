@@ -42,6 +42,8 @@ export const Value = z.object({
   /** Plausibility warnings at the time of reporting; with a reason the figure is accepted. */
   warnings: z.array(WordsSchema),
   source: SourceRef.nullable(),
+  /** For a figure computed from other records: the page below /app that shows them. */
+  sourcePage: z.string().optional(),
   version: z.number().int(),
   reportedBy: PersonRef.nullable(),
   reportedAt: Instant,

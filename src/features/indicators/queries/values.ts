@@ -89,6 +89,7 @@ const toValues = async (db: Db, rows: Row[]): Promise<Value[]> => {
     illustrative: row.illustrative,
     warnings: (row.warnings ?? []) as Words[],
     source: toSource(row, documents),
+    ...(row.source_page !== null && { sourcePage: row.source_page }),
     version: row.version,
     reportedBy: row.reported_by ? { id: row.reported_by, name: row.person_name ?? '' } : null,
     reportedAt: row.reported_at,

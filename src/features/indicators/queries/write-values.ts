@@ -21,6 +21,7 @@ export type CurrentValue = Cell & {
   stated: Stated[];
   documentId: string | null;
   start: number | null;
+  sourcePage: string | null;
   reportedAt: string;
   reportedByName: string | null;
   /** Has a plausibility warning without a reason. */
@@ -47,7 +48,8 @@ export const lockCurrentValues = async (
   const { rows } = await sql<CurrentValue>`
     select v.id, v.indicator_id as "indicatorId", v.unit_id as "unitId", v.period, v.kind, v.vintage, v.version, v.value,
       v.no_figure_reason as "noFigureReason", v.numerator, v.denominator, v.note, v.illustrative, v.stated,
-      v.source_document_id as "documentId", v.source_start as "start", v.reported_at as "reportedAt",
+      v.source_document_id as "documentId", v.source_start as "start", v.source_page as "sourcePage",
+      v.reported_at as "reportedAt",
       (select name from person p where p.body_id = v.body_id and p.id = v.reported_by) as "reportedByName",
       v.warnings is not null and v.reason is null as "isOdd"
     from ${cellsOf(cells)} as c (indicator_id, unit_id, period, kind, vintage)
@@ -74,6 +76,7 @@ export type NewValue = Cell & {
   start: number | null;
   end: number | null;
   text: string | null;
+  sourcePage: string | null;
 };
 
 /** Rarely used fields as one JSON text; null where all are empty. */
@@ -93,6 +96,7 @@ const restOf = (value: NewValue): string | null => {
     start,
     end,
     text,
+    sourcePage: value.sourcePage,
   };
   return stated || illustrative || Object.values(rest).some((field) => field !== null)
     ? JSON.stringify({ ...rest, stated, illustrative }, (_, field: unknown) => field ?? undefined)
@@ -120,11 +124,12 @@ export const insertValues = async (
     counted as (select count(*) as n from closed)
     insert into indicator_value (body_id, indicator_id, unit_id, period, kind, vintage, id, value, version, reported_by, reported_at,
       no_figure_reason, numerator, denominator, stated, note, reason, illustrative, warnings, source_document_id, source_start, source_end,
-      source_text)
+      source_text, source_page)
     select cast(${bodyId} as uuid), n.indicator_id, n.unit_id, n.period, n.kind, n.vintage, n.id, n.value, n.version, n.reported_by, cast(${at} as timestamptz),
       rest ->> 'noFigureReason', cast(rest ->> 'numerator' as numeric), cast(rest ->> 'denominator' as numeric),
       coalesce(rest -> 'stated', '[]'), rest ->> 'note', rest ->> 'reason', coalesce(cast(rest ->> 'illustrative' as boolean), false),
-      rest -> 'warnings', cast(rest ->> 'documentId' as uuid), cast(rest ->> 'start' as integer), cast(rest ->> 'end' as integer), rest ->> 'text'
+      rest -> 'warnings', cast(rest ->> 'documentId' as uuid), cast(rest ->> 'start' as integer), cast(rest ->> 'end' as integer), rest ->> 'text',
+      rest ->> 'sourcePage'
     from counted cross join rows from (${cellsOf(values)},
       unnest(cast(${list('id')} as uuid[]), cast(${list('value')} as numeric[]), cast(${list('version')} as integer[]),
         cast(${list('reportedBy')} as uuid[]), cast(cast(${values.map(restOf)} as text[]) as jsonb[])))

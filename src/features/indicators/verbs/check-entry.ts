@@ -7,7 +7,10 @@ import type { Indicator, ValueEntry } from '../contract.ts';
 import type { DatedUnit } from '../queries/units.ts';
 import { checkDecimals, checkPeriod, checkUnitInPeriod, readTypedFigure } from '../rules.ts';
 
-export type CheckedEntry = ValueEntry & {
+/** `sourcePage` marks a figure that the product computed; no request can set it. */
+export type Entry = ValueEntry & { sourcePage?: string };
+
+export type CheckedEntry = Entry & {
   row: number;
   figure: string | null;
   indicator: Indicator;
@@ -70,7 +73,7 @@ const withReason = (entry: ValueEntry): ValueEntry => {
 /** The first error of an entry, or the entry ready to be written. */
 export const checkEntry = (
   ctx: Context,
-  given: ValueEntry,
+  given: Entry,
   row: number,
   known: Known,
 ): CheckedEntry | FieldError => {
@@ -79,7 +82,9 @@ export const checkEntry = (
   if (!indicator) return unknown('indicatorId', 'chỉ tiêu', 'indicator');
   const unit = known.units.get(entry.unitId);
   if (!unit) return unknown('unitId', 'đơn vị', 'unit');
-  if (!mayReport(ctx, indicator, unit))
+  // The right to change the records behind a computed figure was checked where they were changed.
+  const isComputed = given.sourcePage !== undefined;
+  if (!isComputed && !mayReport(ctx, indicator, unit))
     return {
       field: 'unitId',
       code: 'other_unit',
@@ -89,8 +94,13 @@ export const checkEntry = (
       },
     };
   const wrong =
-    checkPeriod(entry.period, indicator.frequency, entry.kind, known.today, isFromPaper(entry)) ??
-    checkUnitInPeriod(unit, entry.period);
+    checkPeriod(
+      entry.period,
+      indicator.frequency,
+      entry.kind,
+      known.today,
+      isComputed || isFromPaper(entry),
+    ) ?? checkUnitInPeriod(unit, entry.period);
   if (wrong) return wrong;
   const read = readFigure(entry, indicator);
   return 'figure' in read ? { ...entry, row, figure: read.figure, indicator, unit } : read;

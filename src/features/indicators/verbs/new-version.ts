@@ -38,6 +38,7 @@ export const isUnchanged = (entry: CheckedEntry, current: CurrentValue): boolean
   !(current.isOdd && entry.reason) &&
   (entry.source?.documentId ?? null) === current.documentId &&
   (entry.source?.start ?? null) === current.start &&
+  (entry.sourcePage ?? null) === current.sourcePage &&
   JSON.stringify(entry.stated) === JSON.stringify(current.stated.map(({ type, value }) => ({ type, value })));
 
 const figureWords = (value: string | null): Words =>
@@ -91,4 +92,5 @@ export const toNewValue = (entry: CheckedEntry, version: number, reportedBy: str
   start: entry.source?.start ?? null,
   end: entry.source?.end ?? null,
   text: entry.source?.text ?? null,
+  sourcePage: entry.sourcePage ?? null,
 });

@@ -16,7 +16,8 @@ import {
   type NewValue,
 } from '../queries/write-values.ts';
 import { adaptToFigures } from './adapt-indicators.ts';
-import { type CheckedEntry, checkEntry } from './check-entry.ts';
+import { type CheckedEntry, checkEntry, type Entry } from './check-entry.ts';
+import { findComputedValues, overComputed } from './computed-values.ts';
 import { locked } from './locked.ts';
 import { changedMeanwhile, isUnchanged, toNewValue, withParts } from './new-version.ts';
 import { type Finding, findOdd } from './plausibility.ts';
@@ -117,9 +118,14 @@ const compare = async (ctx: Context, rows: readonly Row[], good: ReadonlyMap<str
   if (good.size === 0) return { fresh, unchanged, errors };
   const locks = await findLockedCells(ctx.db, [...good.values()]);
   const current = await lockCurrentValues(ctx.db, [...good.values()].map(cellOf));
+  const computed = await findComputedValues(ctx, [...good.values()]);
   for (const [key, given] of good) {
     const before = current.get(key);
-    const entry = withParts(given, before);
+    const judged = overComputed(given, computed.get(placeKey(given)));
+    if ('error' in judged) errors.push({ row: given.row, ...judged.error });
+    if ('sameAs' in judged) unchanged.push({ row: given.row, id: judged.sameAs });
+    if (!('entry' in judged)) continue;
+    const entry = withParts(judged.entry, before);
     const expected = entry.expectedVersion ?? null;
     if (before && isUnchanged(entry, before)) unchanged.push({ row: entry.row, id: before.id });
     else if (locks.has(placeKey(entry)))
@@ -181,7 +187,7 @@ const writeInOnePass = async (
 /** Writes the valid entries, or nothing when an entry is invalid and `keepGood` is false. */
 export const writeEntries = async (
   ctx: Context,
-  entries: readonly ValueEntry[],
+  entries: readonly Entry[],
   keepGood: boolean,
   isTrial = false,
 ): Promise<Written> =>

@@ -1,6 +1,7 @@
 import { newId } from '../../../kernel/ids.ts';
 import { Problem } from '../../../kernel/problem.ts';
 import type { Context } from '../../../store/context.ts';
+import { refreshInvestmentIndicators } from '../../investment-indicators/index.ts';
 import { type ProjectDetails, readStoredProjects } from '../queries/details.ts';
 import { isAmong, selectRows } from '../queries/list.ts';
 import { compareFields } from '../rules.ts';
@@ -57,5 +58,7 @@ export const saveChanges = async (
       objectId: project.id,
       data: { code: project.code, name: project.name, reason, fields: changes.map((one) => one.field) },
     });
+  if (changed.some(({ changes }) => changes.some(({ field }) => field === 'ownerUnit')))
+    refreshInvestmentIndicators(ctx);
   return new Set(ids);
 };

@@ -2,7 +2,7 @@
 import type { Value } from '../../../features/indicators/contract.ts';
 import { type IndicatorRef, NO_FIGURE_WORDS } from '../../../kernel/figures.ts';
 import { LiveNumber } from '../../components/live-number.tsx';
-import { SourceQuote } from '../../components/source-link.tsx';
+import { SourcePageLink, SourceQuote } from '../../components/source-link.tsx';
 import { indicatorName, KIND_WORDS, unitText, VINTAGE_WORDS } from '../../figure-words.ts';
 import { useFormat } from '../../format.ts';
 import { useWords } from '../../i18n.ts';
@@ -27,7 +27,14 @@ export function ValueNumber({ value, indicator }: { value: Value; indicator: Ind
           { label: s('period'), value: `${f.period(value.period)}, ${value.unit.name}` },
           { label: s('value'), value: `${f.num(value.value)} ${unitText(indicator.unit, f.lang)}` },
           { label: s('kind'), value: KIND_WORDS[value.kind][f.lang] },
-          { label: s('source'), value: value.source && <SourceQuote source={value.source} /> },
+          {
+            label: s('source'),
+            value: value.sourcePage ? (
+              <SourcePageLink page={value.sourcePage} />
+            ) : (
+              value.source && <SourceQuote source={value.source} />
+            ),
+          },
           {
             label: s('reportedBy'),
             value: value.reportedBy && `${value.reportedBy.name}, ${f.instant(value.reportedAt)}`,

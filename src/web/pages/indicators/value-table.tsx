@@ -4,7 +4,7 @@ import { useState } from 'react';
 import type { Value } from '../../../features/indicators/contract.ts';
 import { DataTable } from '../../components/data-table.tsx';
 import { Ill } from '../../components/num.tsx';
-import { SourceLink } from '../../components/source-link.tsx';
+import { FigureSource } from '../../components/source-link.tsx';
 import { sortText } from '../../figure-words.ts';
 import { useFormat } from '../../format.ts';
 import { useWords } from '../../i18n.ts';
@@ -64,7 +64,7 @@ export function ValueTable({ data, onHistory, onCorrect }: Props) {
             head: s('source'),
             cell: (value) => (
               <span className="small">
-                {value.source ? <SourceLink source={value.source} /> : value.reportedBy?.name}
+                <FigureSource figure={value} />
               </span>
             ),
           },

@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router';
 import type { ScorecardRow } from '../../../features/assessments/contract.ts';
 import { NO_FIGURE_WORDS } from '../../../kernel/figures.ts';
 import { LiveNumber, ProvenanceLines } from '../../components/live-number.tsx';
-import { SourceLink } from '../../components/source-link.tsx';
+import { FigureSource } from '../../components/source-link.tsx';
 import { baselineWord, indicatorName, planText, unitText, VINTAGE_WORDS } from '../../figure-words.ts';
 import { useFormat } from '../../format.ts';
 import { useWords } from '../../i18n.ts';
@@ -79,7 +79,9 @@ function ResultProvenance({ row, result }: ProvenanceProps) {
         },
         {
           label: s('source'),
-          value: result.source ? <SourceLink source={result.source} /> : (result.reportedBy?.name ?? null),
+          value: (result.source || result.sourcePage || result.reportedBy) && (
+            <FigureSource figure={result} />
+          ),
         },
         {
           label: t('from'),

@@ -1,0 +1,1 @@
+export { checkIndicator, MEASURE_DEFINITIONS } from './rules/measures.ts';
