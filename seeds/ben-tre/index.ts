@@ -24,6 +24,7 @@ import {
 } from './seed-figures.ts';
 import { seedFinancialPlan } from './seed-financial-plan.ts';
 import { seedGrading } from './seed-grading.ts';
+import { seedInvestmentIndicators } from './seed-investment-indicators.ts';
 import { seedMonths } from './seed-months.ts';
 import { seedNextConference } from './seed-next-conference.ts';
 import { seedPlans } from './seed-plans.ts';
@@ -119,6 +120,7 @@ export const loadBenTre = async (store: Store, onStep: Progress = () => {}): Pro
   onStep('đầu tư công, nhiệm vụ năm 2022 và những tuần này');
   const projects = await seedProjects(seeder, units);
   await seedCapital(seeder, projects);
+  await seedInvestmentIndicators(seeder);
   await seedTasks(seeder, { ...ids, projects });
   await seedTasksNow(seeder, ids);
   await seedStage('closed', seeder, conference);

@@ -19,6 +19,8 @@ import { grading } from './grading/index.ts';
 import { inbox } from './inbox/index.ts';
 import { indicators } from './indicators/index.ts';
 import { insights } from './insights/index.ts';
+import { investmentAnalysis } from './investment-analysis/index.ts';
+import { investmentIndicators } from './investment-indicators/index.ts';
 import { keyProjects } from './key-projects/index.ts';
 import { minutes } from './minutes/index.ts';
 import { notices } from './notices/index.ts';
@@ -30,6 +32,7 @@ import { polls } from './polls/index.ts';
 import { proceedings } from './proceedings/index.ts';
 import { programme } from './programme/index.ts';
 import { projects } from './projects/index.ts';
+import { publicProjects } from './public-projects/index.ts';
 import { readings } from './readings/index.ts';
 import { regulations } from './regulations/index.ts';
 import { reports } from './reports/index.ts';
@@ -66,6 +69,9 @@ export const slices: Slice[] = [
   capitalPlans,
   disbursements,
   programme,
+  investmentIndicators,
+  investmentAnalysis,
+  publicProjects,
   tasks,
   obstacles,
   keyProjects,

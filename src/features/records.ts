@@ -26,6 +26,7 @@ import * as grading from './grading/records.ts';
 import * as inbox from './inbox/records.ts';
 import * as indicators from './indicators/records.ts';
 import * as insights from './insights/records.ts';
+import * as investmentIndicators from './investment-indicators/records.ts';
 import * as minutes from './minutes/records.ts';
 import * as notices from './notices/records.ts';
 import * as obstacles from './obstacles/records.ts';
@@ -36,6 +37,7 @@ import * as polls from './polls/records.ts';
 import * as proceedings from './proceedings/records.ts';
 import * as programme from './programme/records.ts';
 import * as projects from './projects/records.ts';
+import * as publicProjects from './public-projects/records.ts';
 import * as readings from './readings/records.ts';
 import * as regulations from './regulations/records.ts';
 import * as resolutions from './resolutions/records.ts';
@@ -67,6 +69,8 @@ const SLICES = [
   grading,
   inbox,
   insights,
+  investmentIndicators,
+  publicProjects,
   notices,
   obstacles,
   plans,

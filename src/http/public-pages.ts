@@ -13,6 +13,7 @@ import {
   postComment,
   previewAnnouncement,
 } from '../features/announcements/index.ts';
+import { listPublicProjects } from '../features/public-projects/index.ts';
 import { type Lang, notFound, Problem } from '../kernel/problem.ts';
 import type { Store } from '../store/connect.ts';
 import { type Body, type Context, transact } from '../store/context.ts';
@@ -23,6 +24,7 @@ import { homePage } from '../web/public/home.ts';
 import { homePath, type Page } from '../web/public/layout.ts';
 import { missingPage, targetsPage } from '../web/public/targets.ts';
 import { type Authenticate, identify } from './caller.ts';
+import { drawProject, drawProjects } from './public-project-pages.ts';
 import { limitOf } from './rate-limit.ts';
 import { toProblem } from './to-problem.ts';
 
@@ -137,10 +139,21 @@ export const mountPublicPages = async (
   });
 
   page('/cong-khai/:body', async (request, body) =>
-    homePage(
-      pageOf(request),
-      await read(body, langOf(request), (ctx) => getPublicHome(ctx, { body: body.slug })),
+    read(body, langOf(request), async (ctx) =>
+      homePage(
+        pageOf(request),
+        await getPublicHome(ctx, { body: body.slug }),
+        await listPublicProjects(ctx, { body: body.slug, page: 1 }),
+      ),
     ),
+  );
+
+  page('/cong-khai/:body/du-an', (request, body) =>
+    read(body, langOf(request), (ctx) => drawProjects(ctx, pageOf(request), request.query as Query)),
+  );
+
+  page('/cong-khai/:body/du-an/:id', (request, body) =>
+    read(body, langOf(request), (ctx) => drawProject(ctx, pageOf(request), request.params)),
   );
 
   page('/cong-khai/:body/chi-tieu', async (request, body) => {

@@ -18,6 +18,7 @@ import { gradingRoutes } from './pages/grading/routes.tsx';
 import { inboxRoutes } from './pages/inbox/routes.tsx';
 import { indicatorRoutes } from './pages/indicators/routes.tsx';
 import { insightRoutes } from './pages/insights/routes.tsx';
+import { investmentAnalysisRoutes } from './pages/investment-analysis/routes.tsx';
 import { invitationRoutes } from './pages/invitation/routes.tsx';
 import { keyProjectsRoute } from './pages/key-projects/routes.tsx';
 import { minutesRoutes } from './pages/minutes/routes.tsx';
@@ -61,6 +62,7 @@ const routeTree = rootRoute.addChildren([
     ...entryRoutes,
     ...submissionRoutes,
     ...insightRoutes,
+    ...investmentAnalysisRoutes,
     ...schemeRoutes,
     ...searchRoutes,
     ...taskRoutes,

@@ -120,6 +120,13 @@ const FORMS: Record<string, (world: World) => Promise<Form>> = {
     clash: { giveUpAfter: 42 },
     beside: { urgentPerDay: 4 },
   }),
+  'public-projects.setOpenDataSettings': async () => ({
+    ids: {},
+    opened: { prefix: null, licenseUrl: null },
+    first: { prefix: 'oc4ids-aaaaaa' },
+    clash: { prefix: 'oc4ids-bbbbbb' },
+    beside: { licenseUrl: 'https://example.vn/giay-phep' },
+  }),
   'documents.updateDocument': async (world) => {
     const opened = { type: 'bao_cao' as const, title: 'Báo cáo', note: 'Bản in' };
     const { body } = await world.call('nga', documents.createDocument, opened);

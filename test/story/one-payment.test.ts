@@ -50,7 +50,10 @@ it('carries one reported payment into the rating, the yearly report and the anno
     );
 
   await pay(line.bridge, 11, '600');
-  expect(await target()).toMatchObject({ band: 'no_data', result: { value: '60', madeOf: { there: 11, of: 12 } } });
+  expect(await target()).toMatchObject({
+    band: 'no_data',
+    result: { value: '60', madeOf: { there: 11, of: 12 } },
+  });
 
   await pay(line.road, 12, '363.7');
   expect(await target()).toMatchObject({

@@ -1,5 +1,6 @@
-// The home page of a body: newest announcement, the year's targets as blocks, key figures, earlier announcements.
+// The home page of a body: newest announcement, the year's targets as blocks, key figures, projects, earlier announcements.
 import type { PublicHome, PublicPicture, PublicTeaser } from '../../features/announcements/contract.ts';
+import type { PublicProjectList } from '../../features/public-projects/contract.ts';
 import { formatDay } from '../../kernel/format.ts';
 import { getPeriod, periodName } from '../../kernel/period.ts';
 import { blocks, glyph, legend } from './band.ts';
@@ -14,6 +15,7 @@ import {
   photoPath,
   targetsPath,
 } from './layout.ts';
+import { projectsSection } from './projects.ts';
 import { WORDS } from './words.ts';
 
 const dates = (teaser: PublicTeaser, page: Page): Html => {
@@ -56,7 +58,11 @@ const year = (picture: PublicPicture, body: string, page: Page): Html => {
 ${blocks(picture.targets, page.lang, t.byBand, (id) => `${targets}#ct-${id}`)}${legend(picture.counts, page.lang)}<p><a href="${targets}">${t.allTargets}</a></p></section>`;
 };
 
-export const homePage = (page: Page, { body, announcements, picture }: PublicHome): string => {
+export const homePage = (
+  page: Page,
+  { body, announcements, picture }: PublicHome,
+  projects: PublicProjectList,
+): string => {
   const t = WORDS[page.lang];
   const [first, ...earlier] = announcements;
   return layout(page, {
@@ -68,6 +74,7 @@ export const homePage = (page: Page, { body, announcements, picture }: PublicHom
     content: html`<main class="home" id="noi-dung">
 ${first ? newest(first, body.slug, page) : html`<section class="newest"><h1>${t.noneYet}</h1><p class="lead">${t.noneYetWhy}</p></section>`}
 ${picture && html`${year(picture, body.slug, page)}${keyFigures(picture, body.slug, page)}`}
+${projectsSection(projects, page.lang)}
 ${earlier.length > 0 && html`<section aria-labelledby="truoc"><h2 id="truoc">${t.earlier}</h2><ul class="teasers">${earlier.map((teaser) => html`<li>${dates(teaser, page)}<a href="${inLang(articlePath(body.slug, teaser.slug), page.lang)}">${teaser.title}</a><p>${teaser.lead}</p></li>`)}</ul></section>`}
 </main>`,
   });

@@ -18,7 +18,7 @@ type Frame = {
   description: string;
   /** The path without the language: "/cong-khai/ben-tre". */
   path: string;
-  at?: 'home' | 'targets';
+  at?: 'home' | 'targets' | 'projects';
   type?: 'website' | 'article';
   image?: { path: string; alt: string; width: number; height: number };
   publishedAt?: string;
@@ -33,6 +33,7 @@ export const homePath = (slug: string): string => `/cong-khai/${slug}`;
 export const articlePath = (body: string, slug: string): string => `${homePath(body)}/thong-bao/${slug}`;
 export const factPath = (body: string, factId: string): string => `${homePath(body)}/so-lieu/${factId}`;
 export const targetsPath = (body: string): string => `${homePath(body)}/chi-tieu`;
+export const projectsPath = (body: string): string => `${homePath(body)}/du-an`;
 export const photoPath = (body: string, photoId: string): string => `${homePath(body)}/anh/${photoId}`;
 export const inLang = (path: string, lang: Lang): string =>
   lang === 'vi' ? path : `${path}${path.includes('?') ? '&' : '?'}lang=en`;
@@ -61,7 +62,7 @@ const bar = (page: Page, frame: Frame, t: PublicWords): Html => {
   const other = page.lang === 'vi' ? 'en' : 'vi';
   return html`<header class="bar"><div>
 <a class="brand" href="${inLang(homePath(slug), page.lang)}"><i></i>${name}</a>
-<nav aria-label="${t.menu}">${link(homePath(slug), t.announcements, frame.at === 'home')}${link(targetsPath(slug), t.targets, frame.at === 'targets')}</nav>
+<nav aria-label="${t.menu}">${link(homePath(slug), t.announcements, frame.at === 'home')}${link(targetsPath(slug), t.targets, frame.at === 'targets')}${link(projectsPath(slug), t.projects, frame.at === 'projects')}</nav>
 <span class="langs" role="group" aria-label="${t.language}">${(['vi', 'en'] as const).map((lang) => [
     lang === 'en' && ' · ',
     lang === other

@@ -2,8 +2,8 @@
 import { sql } from 'kysely';
 import { newId } from '../../../kernel/ids.ts';
 import type { Context } from '../../../store/context.ts';
-import type { DecidedTotal, PlanHead, Version } from '../contract.ts';
 import { refreshInvestmentIndicators } from '../../investment-indicators/index.ts';
+import type { DecidedTotal, PlanHead, Version } from '../contract.ts';
 import type { LineChange } from '../rules/lines.ts';
 
 type NewVersion = {

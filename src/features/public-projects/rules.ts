@@ -1,0 +1,1 @@
+export { paidThrough, yearsOf } from './rules/capital.ts';
