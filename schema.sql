@@ -3122,6 +3122,7 @@ create table indicator (
   due_unit_kinds text[] not null default '{}'::text[],
   part_of_id uuid,
   member_id uuid,
+  feed text,
   PRIMARY KEY (body_id, id),
   FOREIGN KEY (body_id) REFERENCES body(id),
   FOREIGN KEY (body_id, denominator_indicator_id) REFERENCES indicator(body_id, id),
@@ -3157,6 +3158,7 @@ CREATE INDEX indicator_member ON public.indicator USING btree (body_id, member_i
 CREATE INDEX indicator_numerator ON public.indicator USING btree (body_id, numerator_indicator_id);
 CREATE INDEX indicator_owner ON public.indicator USING btree (body_id, owner_unit_id);
 CREATE INDEX indicator_weight ON public.indicator USING btree (body_id, weight_indicator_id);
+CREATE UNIQUE INDEX indicator_by_feed ON public.indicator USING btree (body_id, feed) WHERE (feed IS NOT NULL);
 CREATE UNIQUE INDEX indicator_code ON public.indicator USING btree (body_id, lower(code));
 CREATE UNIQUE INDEX indicator_part ON public.indicator USING btree (body_id, part_of_id, member_id);
 CREATE TRIGGER indicator_found AFTER INSERT ON public.indicator REFERENCING NEW TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION search_follow('indicator', 'id');
@@ -3272,6 +3274,7 @@ create table indicator_value (
   reported_at timestamp with time zone not null,
   superseded_at timestamp with time zone,
   warnings jsonb,
+  source_page text,
   UNIQUE (body_id, indicator_id, unit_id, period, kind, vintage, version),
   PRIMARY KEY (body_id, id),
   FOREIGN KEY (body_id, source_document_id) REFERENCES document(body_id, id),
@@ -3616,6 +3619,19 @@ alter table office_template force row level security;
 create policy body on office_template to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
 create policy owner on office_template to current_user using (true) with check (true);
 grant delete, insert, select, update on office_template to plenum_app;
+
+create table open_data_settings (
+  body_id uuid not null,
+  project_prefix text,
+  license_url text,
+  PRIMARY KEY (body_id),
+  FOREIGN KEY (body_id) REFERENCES body(id)
+);
+alter table open_data_settings enable row level security;
+alter table open_data_settings force row level security;
+create policy body on open_data_settings to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on open_data_settings to current_user using (true) with check (true);
+grant delete, insert, select, update on open_data_settings to plenum_app;
 
 create table opinion (
   body_id uuid not null,

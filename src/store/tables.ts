@@ -94,6 +94,7 @@ export type Database = {
   notice_mail: NoticeMailTable;
   obstacle: ObstacleTable;
   office_template: OfficeTemplateTable;
+  open_data_settings: OpenDataSettingsTable;
   opinion: OpinionTable;
   org_unit: OrgUnitTable;
   paper_note: PaperNoteTable;
@@ -1127,6 +1128,7 @@ type IndicatorTable = {
   due_unit_kinds: Generated<string[]>;
   part_of_id: string | null;
   member_id: string | null;
+  feed: string | null;
 };
 
 type IndicatorBreakdownTable = {
@@ -1190,6 +1192,7 @@ type IndicatorValueTable = {
   reported_at: string;
   superseded_at: string | null;
   warnings: unknown;
+  source_page: string | null;
 };
 
 type IndicatorWithFiguresTable = {
@@ -1350,6 +1353,12 @@ type OfficeTemplateTable = {
   uploaded_by: string | null;
   uploaded_at: string;
   withdrawn_at: string | null;
+};
+
+type OpenDataSettingsTable = {
+  body_id: string;
+  project_prefix: string | null;
+  license_url: string | null;
 };
 
 type OpinionTable = {

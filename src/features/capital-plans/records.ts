@@ -7,7 +7,13 @@ export const records = {
     plural: { vi: 'Kế hoạch vốn', en: 'Capital plans' },
     read: 'investment.read',
     page: '/investment/plans',
-    shownIn: ['/api/key-projects', '/api/capital-plans', '/api/disbursements'],
+    shownIn: [
+      '/api/key-projects',
+      '/api/capital-plans',
+      '/api/disbursements',
+      '/api/investment-analysis',
+      '/api/investment-indicators',
+    ],
     isApartFromFigures: true,
   },
 } as const satisfies RecordKinds;

@@ -12,6 +12,8 @@ export const records = {
       '/api/projects',
       '/api/inbox',
       '/api/notices',
+      '/api/investment-analysis',
+      '/api/investment-indicators',
     ],
     isApartFromFigures: true,
   },

@@ -2,6 +2,7 @@ import { decimal } from '../../../kernel/decimal.ts';
 import { newId } from '../../../kernel/ids.ts';
 import { invalidField, Problem, ruleBroken } from '../../../kernel/problem.ts';
 import type { Context } from '../../../store/context.ts';
+import { refreshInvestmentIndicators } from '../../investment-indicators/index.ts';
 import type { Verb } from '../../slice.ts';
 import type { contract, DecidedTotal, PlanHead } from '../contract.ts';
 import { getPlanRow, selectDecidedTotals, selectPlans, summarizePlan } from '../queries/plans.ts';
@@ -89,6 +90,7 @@ export const deleteCapitalPlan: Verb<typeof contract.deleteCapitalPlan> = async 
       en: 'The plan has had lines, so it is kept with its versions',
     });
   await ctx.db.deleteFrom('capital_plan').where('id', '=', id).execute();
+  if (plan.kind === 'yearly') refreshInvestmentIndicators(ctx, plan.firstYear);
   recordPlanEvent(ctx, plan, 'capital_plans.delete');
   return {};
 };
