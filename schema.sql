@@ -1836,6 +1836,24 @@ create policy body on capital_plan_version to plenum_app using ((body_id = ( SEL
 create policy owner on capital_plan_version to current_user using (true) with check (true);
 grant delete, insert, select, update on capital_plan_version to plenum_app;
 
+create table capital_sheet_memory (
+  body_id uuid not null,
+  id uuid not null,
+  person_id uuid,
+  key text not null,
+  value jsonb not null,
+  saved_at timestamp with time zone not null,
+  UNIQUE NULLS NOT DISTINCT (body_id, person_id, key),
+  PRIMARY KEY (body_id, id),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, person_id) REFERENCES person(body_id, id) ON DELETE CASCADE
+);
+alter table capital_sheet_memory enable row level security;
+alter table capital_sheet_memory force row level security;
+create policy body on capital_sheet_memory to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on capital_sheet_memory to current_user using (true) with check (true);
+grant delete, insert, select, update on capital_sheet_memory to plenum_app;
+
 create table capital_transfer (
   body_id uuid not null,
   id uuid not null,

@@ -4,6 +4,7 @@ import { announcements } from './announcements/index.ts';
 import { assessments } from './assessments/index.ts';
 import { audit } from './audit/index.ts';
 import { capitalPlans } from './capital-plans/index.ts';
+import { capitalSheets } from './capital-sheets/index.ts';
 import { cascade } from './cascade/index.ts';
 import { catalogue } from './catalogue/index.ts';
 import { conferencePapers } from './conference-papers/index.ts';
@@ -68,6 +69,7 @@ export const slices: Slice[] = [
   projects,
   capitalPlans,
   disbursements,
+  capitalSheets,
   programme,
   investmentIndicators,
   investmentAnalysis,

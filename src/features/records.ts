@@ -13,6 +13,7 @@ import * as approvals from './approvals/records.ts';
 import * as assessments from './assessments/records.ts';
 import * as audit from './audit/records.ts';
 import * as capitalPlans from './capital-plans/records.ts';
+import * as capitalSheets from './capital-sheets/records.ts';
 import * as cascade from './cascade/records.ts';
 import * as catalogue from './catalogue/records.ts';
 import * as conferencePapers from './conference-papers/records.ts';
@@ -54,6 +55,7 @@ const SLICES = [
   tasks,
   projects,
   capitalPlans,
+  capitalSheets,
   conferences,
   announcements,
   people,

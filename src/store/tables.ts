@@ -26,6 +26,7 @@ export type Database = {
   capital_plan_source: CapitalPlanSourceTable;
   capital_plan_step: CapitalPlanStepTable;
   capital_plan_version: CapitalPlanVersionTable;
+  capital_sheet_memory: CapitalSheetMemoryTable;
   capital_transfer: CapitalTransferTable;
   capital_transfer_move: CapitalTransferMoveTable;
   cascade_duty: CascadeDutyTable;
@@ -485,6 +486,15 @@ type CapitalPlanVersionTable = {
   changed_lines: Generated<number>;
   made_by: string | null;
   made_at: string;
+};
+
+type CapitalSheetMemoryTable = {
+  body_id: string;
+  id: string;
+  person_id: string | null;
+  key: string;
+  value: unknown;
+  saved_at: string;
 };
 
 type CapitalTransferTable = {

@@ -1,5 +1,6 @@
 // Rights with the scope 'units' apply to the granted units and their descendants, and to no others.
 import { describe, expect, it } from 'vitest';
+import { contract as capitalSheets } from '../../src/features/capital-sheets/contract.ts';
 import { contract as cascade } from '../../src/features/cascade/contract.ts';
 import { contract as documents } from '../../src/features/documents/contract.ts';
 import { contract as forms } from '../../src/features/forms/contract.ts';
@@ -140,6 +141,12 @@ const ATTEMPTS: Record<string, (world: World, who: PersonName, unit: UnitCode) =
     const { body } = await raiseObstacle(world, 'nga', unit);
     return (await world.call(who, obstacles.resolveObstacle, { id: body.id, note: 'Xong' })).status === 200;
   },
+  'capital-sheets.previewCapitalSheet': async (world, who, unit) =>
+    (await world.upload(who, capitalSheets.previewCapitalSheet, await paymentSheet(world, unit))).body.counts
+      ?.toSave === 1,
+  'capital-sheets.importCapitalSheet': async (world, who, unit) =>
+    (await world.upload(who, capitalSheets.importCapitalSheet, await paymentSheet(world, unit))).body
+      .payments === 1,
   'tasks.createTask': async (world, who, unit) => {
     const { id: parentId } = await assignTo(world, unit);
     const part = { title: 'Phần việc', leadUnitId: world.unit[unit], parentId };
@@ -171,6 +178,14 @@ const ATTEMPTS: Record<string, (world: World, who: PersonName, unit: UnitCode) =
     const { files } = (await world.upload('nga', tasks.addTaskFile, file, { id })).body;
     return (await world.call(who, tasks.removeTaskFile, { id, fileId: files[0]!.id })).status === 200;
   },
+};
+
+/** A table with one payment for a planned project of the unit. */
+const paymentSheet = async (world: World, unit: UnitCode) => {
+  const table = (rows: string) => ({ name: 'von.csv', bytes: `Tháng 6 năm 2021 (triệu đồng)\n${rows}` });
+  const plan = table(`Dự án;Chủ đầu tư;Nguồn vốn;Kế hoạch\nKè sông;${unit};NSTW;900`);
+  await world.upload('nga', capitalSheets.importCapitalSheet, plan);
+  return table('Dự án;Giải ngân\nKè sông;300');
 };
 
 const assignTo = async (world: World, unit: UnitCode) =>

@@ -3,6 +3,14 @@ import { contract } from './contract.ts';
 import { remindCapitalPlans } from './remind.ts';
 import { verbs } from './verbs.ts';
 
+export type { CapitalLine, LineInput, PlanHead, PlanKind } from './contract/plan.ts';
+export {
+  BUDGET_OF,
+  CAPITAL_KIND_NAMES,
+  type CapitalKind,
+  NATIONAL_PROGRAMME_NAMES,
+  type NationalProgramme,
+} from './contract/terms.ts';
 export { listCapitalLines } from './queries/lines.ts';
 export { findCapitalPlan, seesAllProjects, selectDecidedTotals } from './queries/plans.ts';
 export { carryOverCapital } from './verbs/carry-over.ts';

@@ -6,6 +6,7 @@ import { verbs } from './verbs.ts';
 
 export { listOwedDisbursements } from './queries/owed.ts';
 export { findPublishedDisbursement, listPublishedMonths } from './queries/publications.ts';
+export { monthEndsOn } from './rules/calendar.ts';
 export { listMoveProposals } from './verbs/list-move-proposals.ts';
 export { getDisbursementReconciliation, publishDisbursement } from './verbs/publication.ts';
 export { registerDisbursements } from './verbs/register-disbursements.ts';

@@ -12,6 +12,7 @@ import { targetsContract } from './contract/targets.ts';
 export { BadCell } from './contract/bad-cell.ts';
 export { Grid, type GridColumn, type GridRow } from './contract/grid.ts';
 export {
+  asJson,
   COLUMN_ROLES,
   type ColumnRole,
   CSV_DELIMITERS,

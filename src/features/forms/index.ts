@@ -4,6 +4,8 @@ import { prepareUploads } from './verbs/prepare-uploads.ts';
 import { stepped, verbs } from './verbs.ts';
 
 export { makeNames } from './import/names.ts';
+export { nearUnits } from './import/near-names.ts';
+export { openTable } from './import/open-table.ts';
 export {
   type LongFault,
   type LongRow,
@@ -12,4 +14,6 @@ export {
   writeLongRows,
 } from './long-table.ts';
 export { listNamedUnits } from './queries/mappings.ts';
+export { readFigureCell } from './read-cell.ts';
+export { guessMark, readingBy } from './rules/marked-number.ts';
 export const forms = slice({ name: 'forms', contract, verbs, stepped, prepare: prepareUploads });

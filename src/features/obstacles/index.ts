@@ -3,6 +3,7 @@ import { contract } from './contract.ts';
 import { edits } from './edits.ts';
 import { verbs } from './verbs.ts';
 
+export { CAUSE_NAMES } from './contract.ts';
 export { selectObstacles } from './queries.ts';
 export { raiseObstacle } from './verbs/obstacles.ts';
 export { resolveObstacle } from './verbs/resolve-obstacle.ts';

@@ -4,6 +4,7 @@ import { edits } from './edits.ts';
 import { prepareProjectsImport } from './verbs/import-projects.ts';
 import { verbs } from './verbs.ts';
 
+export { FINISHED_STATUSES, type ProjectFields, projectFields } from './contract.ts';
 export { listProjectDetails } from './queries/details.ts';
 export { visibleTo as visibleProject } from './queries/visibility.ts';
 export { findLikelyDuplicates, milestoneStanding, projectStanding } from './rules.ts';

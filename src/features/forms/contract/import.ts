@@ -85,7 +85,7 @@ export const Mapping = z.object({
 export type Mapping = z.output<typeof Mapping>;
 
 /** In a multipart request the other fields are sent as JSON text. */
-const asJson = <T extends z.ZodType>(schema: T) =>
+export const asJson = <T extends z.ZodType>(schema: T) =>
   z.preprocess((given) => {
     if (typeof given !== 'string') return given;
     try {

@@ -10,7 +10,16 @@ export type CsvLook = { delimiter: string; encoding: string };
 
 /** What Excel takes as a word to itself, not as a line: "sep=;" at the beginning. */
 const SEPARATOR = /^sep=(.)\r?\n/i;
-const delimiterOf = (text: string): string => SEPARATOR.exec(text)?.[1] ?? detectDelimiter(text);
+const SAMPLE_LENGTH = 20_000;
+
+/** The library judges by the first line with a delimiter, which can be a title; far more of another one outweigh it. */
+const detect = (text: string): string => {
+  const guessed = detectDelimiter(text);
+  const unquoted = text.slice(0, SAMPLE_LENGTH).replace(/"[^"]*"/g, '');
+  const count = (delimiter: string) => unquoted.split(delimiter).length - 1;
+  return [';', '\t'].find((other) => count(other) > 3 * count(guessed) && count(other) > 20) ?? guessed;
+};
+const delimiterOf = (text: string): string => SEPARATOR.exec(text)?.[1] ?? detect(text);
 
 export const openCsv = async (
   bytes: Uint8Array,
