@@ -2,6 +2,7 @@
 // billion đồng, 34.8 % paid; 21.44 % of the central capital, 33.66 % of the provincial; the rates of the first five
 // projects. All amounts and the other projects are invented to fit these rates.
 import type { Source } from '../../src/features/capital-plans/contract.ts';
+import { contract as disbursements } from '../../src/features/disbursements/contract.ts';
 import { type ProjectDraft, saveProjects } from '../../src/features/projects/index.ts';
 import { mustGet } from '../../src/kernel/must-get.ts';
 import { type DemoLine, millions, type Office, seedPayments, seedPlan } from '../demo-capital.ts';
@@ -76,4 +77,14 @@ export const seedInvestment = async (seeder: Seeder, units: ReadonlyMap<string, 
   await seedPlan(office, { kind: 'medium_term', firstYear: 2021, at: AT, lines: mediumTerm });
   const planId = await seedPlan(office, { kind: 'yearly', firstYear: 2025, at: AT, lines: LINES });
   await seedPayments(office, { planId, at: AT, lines: LINES, shares: SHARES, registered });
+  await seeder.call(OFFICE, AT, disbursements.saveDisbursementStatement, {
+    year: 2025,
+    month: 7,
+    issuer: 'báo chí đưa tin đến 31/7/2025',
+    totals: [
+      { scope: 'total', percent: '34.8' },
+      { scope: 'budget', key: 'central', percent: '21.44' },
+      { scope: 'budget', key: 'local', percent: '33.66' },
+    ],
+  });
 };

@@ -10,6 +10,7 @@ import { cascadeRoutes } from './pages/cascade/routes.tsx';
 import { compositeRoutes } from './pages/composites/routes.tsx';
 import { conferencePaperRoutes } from './pages/conference-papers/routes.tsx';
 import { conferenceRoutes } from './pages/conferences/routes.tsx';
+import { disbursementRoutes } from './pages/disbursements/routes.tsx';
 import { documentRoutes } from './pages/documents/routes.tsx';
 import { entryRoutes } from './pages/entry/routes.tsx';
 import { exchangeRoutes } from './pages/exchange/routes.tsx';
@@ -70,6 +71,7 @@ const routeTree = rootRoute.addChildren([
     ...projectRoutes,
     keyProjectsRoute,
     ...programmeRoutes,
+    ...disbursementRoutes,
     ...cascadeRoutes,
     ...financialPlanRoutes,
     ...gradingRoutes,

@@ -1,6 +1,7 @@
 // The capital plans as the conference at the end of 2021 sees them: 2020 closed, 2021 reported up to November, 2022
 // proposed.
 import { type DemoLine, type Office, seedPayments, seedPlan } from '../../demo-capital.ts';
+import { seedPublication } from '../../demo-control-totals.ts';
 import type { Seeder } from '../../seeder.ts';
 import { MEDIUM_TERM_LINES, YEAR_2020_LINES, YEAR_2021_LINES, YEAR_2022_LINES } from './capital-lines.ts';
 import { seedPlanDecisions } from './seed-plan-decisions.ts';
@@ -37,6 +38,7 @@ export const seedCapital = async (seeder: Seeder, projects: ReadonlyMap<string, 
     lines: YEAR_2020_LINES,
     shares: SHARES_2020,
   });
+  await seedPublication(office, 2020, 13, '2021-02-03 10:00');
   await seedPlan(office, {
     kind: 'medium_term',
     firstYear: 2021,
@@ -51,6 +53,7 @@ export const seedCapital = async (seeder: Seeder, projects: ReadonlyMap<string, 
     shares: SHARES_2021,
     registered,
   });
+  await seedPublication(office, 2021, 11, '2021-11-30 07:40');
   await yearly(2022, '2021-11-30 07:45', YEAR_2022_LINES);
   await seedPlanDecisions(office);
 };

@@ -1,4 +1,4 @@
-import type { EventWords, NoticeWords, RecordKinds } from '../../kernel/record-kind.ts';
+import type { EventWords, MenuPages, NoticeWords, RecordKinds } from '../../kernel/record-kind.ts';
 
 export const records = {
   disbursement: {
@@ -18,6 +18,17 @@ export const records = {
     isApartFromFigures: true,
   },
 } as const satisfies RecordKinds;
+
+export const menu = [
+  {
+    page: '/investment',
+    name: { vi: 'Đầu tư', en: 'Investment' },
+    right: 'investment.read',
+    group: 'direction',
+    position: 2,
+    alsoFor: ['/projects'],
+  },
+] as const satisfies MenuPages;
 
 export const notices = {
   disbursement_due: { vi: 'Báo cáo giải ngân đến hạn', en: 'Disbursement reports that are due' },

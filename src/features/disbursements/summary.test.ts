@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { openTestApp } from '../../../test/harness/index.ts';
 import { addInvestmentYear, bodyOf } from '../../../test/harness/investment.ts';
+import { contract as plans } from '../capital-plans/contract.ts';
 import { contract } from './contract.ts';
 
 const { newWorld } = await openTestApp();
@@ -59,5 +60,25 @@ describe('the summary of a year', () => {
       total: 3,
       items: [{ code: 'DA-03' }],
     });
+  });
+});
+
+describe('proposed moves', () => {
+  it('are accepted as a transfer and then no longer proposed', async () => {
+    const { world, line, planId } = await reportedYear();
+    const figures = [{ lineId: line.school, month: 11, paid: '150', accepted: '210' }];
+    bodyOf(await world.call('kiet', contract.reportDisbursements, { figures }));
+    const list = async () => bodyOf(await world.call('nga', contract.listMoveProposals, { year: 2021 }));
+    const proposed = (await list()).moves;
+    expect(proposed).toMatchObject([
+      { from: { lineId: line.road }, to: { lineId: line.school }, amount: '60' },
+    ]);
+    const moves = proposed.map(({ from, to, amount }) => ({
+      fromLineId: from.lineId,
+      toProjectId: to.projectId,
+      amount,
+    }));
+    bodyOf(await world.call('nga', plans.proposeTransfer, { id: planId, reason: 'Chậm', moves }));
+    expect(await list()).toMatchObject({ moves: [], pending: '60' });
   });
 });

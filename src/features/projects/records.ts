@@ -1,5 +1,5 @@
 // The kinds of records this slice keeps, and the words of its entries in the audit log.
-import type { EventWords, MenuPages, RecordKinds } from '../../kernel/record-kind.ts';
+import type { EventWords, RecordKinds } from '../../kernel/record-kind.ts';
 
 export const records = {
   project: {
@@ -13,6 +13,7 @@ export const records = {
       '/api/key-projects',
       '/api/tasks',
       '/api/capital-plans',
+      '/api/disbursements',
       '/api/investment-analysis',
       '/api/open-data-settings',
     ],
@@ -21,16 +22,6 @@ export const records = {
     webhookTopic: 'projects',
   },
 } as const satisfies RecordKinds;
-
-export const menu = [
-  {
-    page: '/projects',
-    name: { vi: 'Công trình, dự án', en: 'Projects' },
-    right: 'projects.read',
-    group: 'direction',
-    position: 2,
-  },
-] as const satisfies MenuPages;
 
 export const events = {
   'projects.create': {

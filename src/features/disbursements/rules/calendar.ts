@@ -20,6 +20,12 @@ export const countDays = (from: string, to: string): number =>
 export const lastEndedMonth = (year: number, day: string): number =>
   MONTHS.findLast((month) => monthEndsOn(year, month) < day) ?? 0;
 
+/** The last month that has ended; in a year whose reports are no longer due, the first that is not published. */
+export const monthToReport = (year: number, day: string, frozenThrough: number): number =>
+  frozenThrough && day > monthEndsOn(year, LAST_MONTH + 1)
+    ? Math.min(LAST_MONTH, frozenThrough + 1)
+    : Math.max(1, lastEndedMonth(year, day));
+
 /** "11/2021"; month 13 of 2021 is "1/2022". */
 export const formatMonth = (year: number, month: number): string =>
   month === LAST_MONTH ? `1/${year + 1}` : `${month}/${year}`;

@@ -12,7 +12,7 @@ import { isPayableIn } from '../queries/owed.ts';
 import { selectFrozenThrough } from '../queries/publications.ts';
 import { formatFigures, type StoredLine, selectStoredLines } from '../queries/series.ts';
 import { findYearPlan, fromVisibleLines, type YearPlan } from '../queries/year.ts';
-import { DEFAULT_SCHEDULE, lastEndedMonth, MONTHS, monthStartsOn, reportDueOn } from '../rules/calendar.ts';
+import { DEFAULT_SCHEDULE, MONTHS, monthStartsOn, monthToReport, reportDueOn } from '../rules/calendar.ts';
 import { toMillions } from '../rules/dong.ts';
 import { NOTHING } from '../rules/findings.ts';
 
@@ -43,14 +43,16 @@ const describeLine = (ctx: Context, { series, ...line }: StoredLine, month: numb
 export const listDisbursementLines: Verb<typeof contract.listDisbursementLines> = async (ctx, input) => {
   const { year, unitId } = input;
   const today = localDay(ctx.now);
-  const month = input.month ?? Math.max(1, lastEndedMonth(year, today));
   const plan = await findYearPlan(ctx.db, year);
+  const frozenThrough = plan ? await selectFrozenThrough(ctx.db, plan.id) : 0;
+  const month = input.month ?? monthToReport(year, today, frozenThrough);
   const head = {
     month,
+    frozenThrough,
     lastOpenMonth: MONTHS.findLast((one) => monthStartsOn(year, one) <= today) ?? 0,
     dueOn: reportDueOn(year, month, (plan?.schedule ?? DEFAULT_SCHEDULE).dueDay),
   };
-  if (!plan) return { ...head, hasPlan: false, frozenThrough: 0, units: [], lines: [], total: 0 };
+  if (!plan) return { ...head, hasPlan: false, units: [], lines: [], total: 0 };
   let query = fromVisibleLines(ctx, plan.id);
   if (unitId) query = query.where('p.owner_unit_id', '=', unitId);
   for (const word of input.q ? fold(input.q).split(' ') : [])
@@ -69,7 +71,6 @@ export const listDisbursementLines: Verb<typeof contract.listDisbursementLines> 
   return {
     ...head,
     hasPlan: true,
-    frozenThrough: await selectFrozenThrough(ctx.db, plan.id),
     units: await selectUnits(ctx, plan, month),
     lines: rows.map(({ id, projectId, code, name, source, kind, programme }) => ({
       ...({ id, source, kind, programme } as Pick<EntryLine, 'id' | 'source' | 'kind' | 'programme'>),

@@ -8,6 +8,7 @@ export function InvestmentTabs() {
     <PageTabs
       label={t('pages')}
       tabs={[
+        { to: '/investment', text: t('disbursement') },
         { to: '/investment/plans', text: t('plans') },
         { to: '/investment/key-projects', text: t('keyProjects') },
         { to: '/projects', text: t('projects') },
