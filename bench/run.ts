@@ -22,6 +22,7 @@ const FIGURES: Record<string, () => Promise<Figure>> = {
   F7: async () => (await import('./f7/figure.ts')).measureF7,
   F8: async () => (await import('./f8/figure.ts')).measureF8,
   F10: async () => (await import('./f10/figure.ts')).measureF10,
+  INVESTMENT: async () => (await import('./investment/figure.ts')).measureInvestment,
   WAITS: async () => (await import('./waits/figure.ts')).measureWaits,
 };
 
@@ -63,7 +64,7 @@ if (
   );
   process.exit(1);
 }
-if (!['F5', 'WAITS'].includes(name.toUpperCase())) installPeers();
+if (!['F5', 'INVESTMENT', 'WAITS'].includes(name.toUpperCase())) installPeers();
 const result = await (await figure())(size, engine, beside);
 console.log(values.json ? toJson(result) : toTable(result));
 process.exitCode = result.exact ? 0 : 1;
