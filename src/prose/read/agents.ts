@@ -1,5 +1,5 @@
 // Who acts is no part of what is measured: "Sở Y tế tiêm [900 liều]", "Hội đồng nhân dân tỉnh giao dự toán [thu nội địa]".
-import { isLex, isMark, startsWithHead } from './conjunct.ts';
+import { isLex, isMark, startsWithHead, wordCount } from './conjunct.ts';
 import type { Item } from './items.ts';
 import { ACTORS, DEEDS, MANNERS } from './lexicon/actors.ts';
 import { matchItems } from './match-items.ts';
@@ -54,7 +54,7 @@ function deedOf(xs: readonly Item[]): number {
     if (item === undefined) return 0;
     // "Sở Tài chính rà soát, điều chuyển": of several deeds the last one has the figure
     if (isMark(item, ',') && i + 1 < xs.length && matchItems(DEEDS, xs, i + 1) > 0) continue;
-    if (matchItems(DEEDS, xs, i) > 0 && !isCapital(item)) return i;
+    if ((matchItems(DEEDS, xs, i) > 0 || isFinalVerb(xs, i)) && !isCapital(item)) return i;
     // "Người đứng đầu cấp ủy, chính quyền [đối thoại]"
     if (isMark(item, ',') && i + 1 < xs.length && matchItems(ACTORS, xs, i + 1) > 0) continue;
     const ends = item.t === 'mark' && item.key !== '-';
@@ -71,11 +71,67 @@ function deedOf(xs: readonly Item[]): number {
 }
 const MAX_ACTOR_ITEMS = 14;
 
+/** "cấp" and "tổ chức" are nouns inside the name of a body, and verbs right before a figure. */
+const isFinalVerb = (xs: readonly Item[], at: number): boolean =>
+  at >= xs.length - 2 &&
+  /^(?:cấp|tổ chức)$/.test(
+    xs
+      .slice(at)
+      .map((x) => x.key)
+      .join(' '),
+  ) &&
+  !/^(?:các|cung|trợ|nâng|trung|sơ|phân)$/.test(xs[at - 1]?.key ?? '');
+
+const PREDICATE =
+  /^(?:(?:tiếp tục|vẫn|luôn|cũng) (?:là|giữ|duy trì|đóng|dẫn|có|được)|lần đầu tiên|dao động|đã (?:về đích|cán đích|bứt phá))(?: |$)/;
+
+/** "Ngành chế biến vẫn giữ vai trò chủ đạo khi [tăng 11%]": a remark between a subject and the verb of its figure. */
+export function beforePredicate(xs: Item[]): Item[] {
+  // "Lượng khách tăng mạnh với [250.000 lượt]"
+  if (
+    xs.length > 2 &&
+    /^(?:tăng|giảm)$/.test(xs.at(-1)?.key ?? '') &&
+    startsWithHead(xs) &&
+    xs[0]?.key !== 'mức'
+  )
+    return xs.slice(0, -1);
+  const opens = (i: number): string => `${xs[i]?.key} ${xs[i + 1]?.key} ${xs[i + 2]?.key}`;
+  const at = xs.findIndex(
+    (x, i) => i > 1 && /^(?:tiếp tục|vẫn|luôn|cũng|lần|dao|đã)$/.test(x.key) && PREDICATE.test(opens(i)),
+  );
+  const isSubject =
+    at > 0 &&
+    matchItems(ACTORS, xs, 0) === 0 &&
+    !xs.slice(at).some((_, i) => startsWithHead(xs.slice(at + i)));
+  return isSubject ? xs.slice(0, at) : xs;
+}
+
+const MAX_NAME_WORDS = 7;
+
+/**
+ * "Mặt trận hiệp thương với các đoàn thể [hỗ trợ xây dựng mới] 5 nhà": of a long clause that ends in deeds, only these
+ * name the figure after them.
+ */
+export function lastDeeds(xs: Item[]): Item[] {
+  if (wordCount(xs) <= MAX_NAME_WORDS || startsWithHead(xs) || matchItems(DEEDS, xs, 0) > 0) return xs;
+  let from = xs.length;
+  for (let end = from; ; end = /^(?:,|và)$/.test(xs[from - 1]?.key ?? '') ? from - 1 : from) {
+    const front = xs.slice(0, end);
+    const deed = front.findIndex((x, i) => !isCapital(x) && matchItems(DEEDS, front, i) === end - i);
+    if (deed < 0) break;
+    from = deed;
+  }
+  // "diện tích lúa đã được chuyển đổi": the noun is what is measured
+  return from === xs.length || /^(?:được|bị|cần|phải)$/.test(xs[from - 1]?.key ?? '') ? xs : xs.slice(from);
+}
+
 /** The number of items that only say how the deed after them is done. */
 export function mannerBefore(xs: readonly Item[]): number {
   let i = 0;
   for (let length = 1; length > 0; i += length) length = i < xs.length ? matchItems(MANNERS, xs, i) : 0;
   // "tập trung triển khai 11 dự án" is a task, not a result
-  const isNamed = i < xs.length && (matchItems(DEEDS, xs, i) > 0 || startsWithHead(xs.slice(i)));
+  const isNamed =
+    i < xs.length &&
+    (matchItems(DEEDS, xs, i) > 0 || startsWithHead(xs.slice(i)) || xs[i + 1]?.key === 'chức');
   return i > 0 && isNamed && xs[i]?.key !== 'triển' ? i : 0;
 }

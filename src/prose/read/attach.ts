@@ -63,6 +63,8 @@ export function attach(site: Site, role: Role, last: Draft): boolean {
       basis: 'trước khi điều chỉnh',
     });
   }
+  const restated = restatedChange(site, open);
+  if (restated !== null) return keep(open, restated);
   // "việc làm cho 223 lao động; giảm 91 hộ nghèo" are two things
   const counted = countedNoun(figure);
   if (role.role === 'relation' && role.relation.type === 'yoy_abs' && counted !== '' && !lead.paren) {
@@ -77,7 +79,9 @@ export function attach(site: Site, role: Role, last: Draft): boolean {
   }
   if (role.role === 'growth') return keep(respect(site, open), growthRelation(site, role.fall, open));
   const sense = governingSense(lead);
-  if (figure.ratio !== undefined && lead.paren) return keep(open, { type: 'ratio', ...figure.ratio });
+  // "(bằng 1/3 diện tích của tỉnh)" is a fraction of something else
+  if (figure.ratio !== undefined && lead.paren)
+    return keep(open, sense === 'equal' && kind === 'guess' ? undefined : { type: 'ratio', ...figure.ratio });
   // "giảm 39 người (6,2%)": the change again, in per cent
   const change = open.relations.at(-1);
   if (
@@ -89,6 +93,10 @@ export function attach(site: Site, role: Role, last: Draft): boolean {
   )
     return keep(open, { type: 'yoy_pct', ...figureValue(figure, change.value?.startsWith('-') === true) });
   const hasAmount = open.value !== undefined && open.unit !== undefined && !open.unit.startsWith('%');
+  // "thuế 45 tỷ đồng (đạt 110%), lệ phí 22 tỷ đồng (105%)": a list shortens its shares of the plan
+  const sibling =
+    kind === 'percent' && lead.paren && sense === null && hasAmount ? planShareBefore(site, open) : undefined;
+  if (sibling !== undefined) return keep(open, { type: sibling.type, ...figureValue(figure, false) });
   const ownTime = lead.times.some((t) => t.kind !== 'day');
   if (kind === 'percent' && hasAmount && (sense === 'level' || sense === 'equal') && !ownTime && !lead.aim) {
     const next = items[tail.to];
@@ -119,13 +127,44 @@ export function attach(site: Site, role: Role, last: Draft): boolean {
   if (sense === 'share' && kind === 'point')
     return keep(open, { type: 'contribution_pp', ...figureValue(figure, false) });
   // "32 dự án mới (18 dự án trong nước, 14 dự án nước ngoài)": parts with names of their own
-  if (kind === 'count' && open.unit === figure.unit.text && nameAfter(items, tail.to).items.length > 0)
+  if (
+    kind === 'count' &&
+    countedIn(open) === figure.unit.text.split(' ')[0] &&
+    nameAfter(items, tail.to).items.length > 0
+  )
     return false;
   const aside = kind === 'percent' ? lead.paren && hasAmount : lead.paren || insideParens(items, at);
   if (!aside && sense !== 'share' && sense !== 'equal') return false;
   // A figure about the measure whose meaning is unknown.
   open.unread = [...(open.unread ?? []), { start: startOf(items, at), end: endOf(items, at) }];
   return keep(open);
+}
+
+/** "vượt 20 tỷ đồng, tương ứng 4% so với dự toán": the difference before it, in per cent. */
+function restatedChange({ figure, lead, tail }: Site, open: Draft): Relation | null {
+  const change = open.relations.at(-1);
+  const isRestated =
+    figure.unit.kind === 'percent' &&
+    lead.verbs.length === 1 &&
+    /^tương (?:ứng|đương)$/.test(lead.verbs[0] ?? '');
+  if (!isRestated || (change?.type !== 'yoy_abs' && change?.type !== 'vs_plan_abs')) return null;
+  // the share must be that of the difference, and not of the whole value
+  const share = (100 * Math.abs(Number(change.value))) / (Number(open.value) - Number(change.value));
+  if (!(Math.abs(share / Number(figure.value) - 1) < 0.1)) return null;
+  const compared =
+    change.type === 'vs_plan_abs' && tail.base === undefined
+      ? { type: 'vs_plan_pct' as const }
+      : growthOn(tail.base);
+  return { ...compared, ...figureValue(figure, change.value?.startsWith('-') === true) };
+}
+
+/** The share of a plan that the item before `open` in the same list states in parentheses. */
+function planShareBefore({ out, text }: Site, open: Draft): Relation | undefined {
+  const before = out[out.lastIndexOf(open) - 1];
+  if (before?.sentence !== open.sentence || before.unit !== open.unit) return undefined;
+  return before.relations.find(
+    (r) => /^pct_of_(?:plan|.+_estimate)$/.test(r.type) && text[r.span?.end ?? -1] === ')',
+  );
 }
 
 /** "làm 8 người chết, 9 người bị thương; giảm 3 vụ, tăng 1 người chết": a change belongs to the count of the same thing. */
@@ -185,9 +224,10 @@ function growthRelation(site: Site, fall: boolean, open: Draft): Relation {
   // "so với cuối năm tăng 208 tỷ đồng (+6%)": the parentheses repeat the change in per cent.
   if (lead.paren && figure.signed && shared.changedOn !== null && shared.changedOn.kind !== 'prior')
     return { ...growthOn(shared.changedOn), ...value };
-  // "chiếm 14,3%, giảm 3,2%": the share fell, not the count
-  if (open.relations.at(-1)?.type === 'share_pct' && tail.base === undefined)
-    return { type: 'yoy_pp', ...value };
+  // "chiếm 14,3%, giảm 3,2%": the share fell, not the count; a sum of money, or a count before parentheses, fell itself
+  const last = open.relations.at(-1);
+  const isOfShare = site.text[last?.span?.end ?? -1] !== ')' && !/(?:đồng|USD)$/u.test(open.unit ?? '');
+  if (last?.type === 'share_pct' && tail.base === undefined && isOfShare) return { type: 'yoy_pp', ...value };
   const carried = tail.base === undefined ? carriedBasis(shared, open, site.text) : null;
   if (carried !== null && !(open.unit ?? '').startsWith('%')) return { ...carried, ...value };
   const monthly =
@@ -224,7 +264,7 @@ function respect(site: Site, open: Draft): Draft {
     if (draft.sentence !== open.sentence) continue;
     const byUnit =
       (draft.unit?.split(' ').every((word) => about.has(word)) ?? false) ||
-      (about.has('lượng') && /tấn|con|m3|kg|lít/u.test(draft.unit ?? '')) ||
+      (about.has('lượng') && /tấn|con|m3|kg|lít|chiếc|ô tô|xe/u.test(draft.unit ?? '')) ||
       ((about.has('giá') || about.has('vốn')) && /USD|đồng|tỷ|tỉ/u.test(draft.unit ?? ''));
     const shared = byUnit
       ? 9

@@ -5,7 +5,7 @@ import type { Draft, Site } from './site.ts';
 import { startOf } from './spans.ts';
 
 const SECTOR =
-  /^(?:(?:ngành|lĩnh vực|khu vực) )?(?:nông|lâm|thủy sản|thuỷ sản|công nghiệp|tiểu thủ|xây dựng|thương mại|dịch vụ|trồng trọt|chăn nuôi)(?!\p{L})/iu;
+  /^(?:(?:ngành|lĩnh vực|khu vực) )?(?:nông|lâm|thủy sản|thuỷ sản|công nghiệp|tiểu thủ|xây dựng|thương mại|dịch vụ|trồng trọt|chăn nuôi|nlts|cn|ttcn|tm|tmdv|dv)(?!\p{L})/iu;
 /** The four sections of industry in the national classification, each with an index of its own. */
 const BRANCH =
   /^(?:(?:ngành|công nghiệp|ngành công nghiệp) )?(?:khai khoáng|khai thác mỏ|chế biến, chế tạo|sản xuất và phân phối điện|sản xuất, phân phối điện|cung cấp nước)(?!\p{L})/iu;
@@ -24,7 +24,7 @@ const LISTS: readonly (readonly [RegExp, RegExp])[] = [
   [/^(?:tổng )?doanh thu(?!\p{L})/iu, TRADE],
   [/^.*tham gia(?= (?:BH|bảo hiểm))/iu, /^(?:BH(?:XH|YT|TN)|bảo hiểm)/iu],
   [/^(?:tổng )?đàn(?!\p{L})/iu, ANIMAL],
-  [/^tỷ lệ(?= (?:hộ|người|trẻ|học sinh|phụ nữ|dân|xã|thôn|bản|ấp)(?!\p{L}))/iu, GROUP],
+  [/^t[ỷỉ] lệ(?= (?:hộ|người|trẻ|học sinh|phụ nữ|dân|xã|thôn|bản|ấp)(?!\p{L}))/iu, GROUP],
 ];
 
 /** "Sản xuất tiếp tục tăng ở các mặt hàng chính:" is about making what the list names. */
@@ -65,6 +65,15 @@ export function carriedHead(site: Site, name: string, measured: boolean): string
     const amount = sameAmount(site, open, name);
     if (amount !== null) return amount;
   }
+  // "Xuất khẩu đạt 1,2 tỷ USD; gạo 320 triệu USD"
+  if (
+    figure.unit.text.endsWith('USD') &&
+    open?.sentence === index &&
+    name.split(' ').length <= MAX_GOODS_WORDS
+  ) {
+    const trade = /(?<!xuất,? )(?:xuất|nhập) khẩu/iu.exec(open.indicator)?.[0];
+    if (trade !== undefined && !/khẩu|siêu|FDI|đầu tư/u.test(name)) return `${trade.toLowerCase()} ${name}`;
+  }
   if (figure.unit.kind !== 'percent') return null;
   if (PRICED.test(name) && /chỉ số giá/iu.test(text.slice(startOf(items, 0), startOf(items, at))))
     return under('chỉ số giá', name);
@@ -84,7 +93,9 @@ const under = (head: string, name: string): string =>
   `${head} ${head.endsWith('sản xuất') && /^sản xuất/iu.test(name) ? 'ngành ' : ''}${name}`;
 
 const alike = (open: Draft, unit: string): boolean =>
-  open.unit === unit || (unit === '%' && open.relations.some((r) => r.type === 'yoy_pct'));
+  open.unit === unit ||
+  open.unit === `${unit} đồng` ||
+  (unit === '%' && open.relations.some((r) => r.type === 'yoy_pct'));
 
 /** "Tính chung 10 tháng, chỉ số này tăng": the latest measure with this noun. */
 function findEarlierName({ items, lead, at, out, index }: Site, name: string): string | null {

@@ -29,11 +29,27 @@ export const followsComparedRate = ({ items, at, tail }: Site): boolean =>
   /(?:hơn|so với)$/.test(items[at - 2]?.key ?? '') &&
   items[tail.to + 1]?.t === 'time';
 
+/** "so với cùng kỳ năm 2016 là [82 tỷ]", "giảm mạnh so với mức [63%]", ", cùng kỳ chỉ đạt [7 tỷ]": the earlier value itself. */
+export function followsEarlierTime(site: Site): boolean {
+  const { items, lead, figure, shared, index } = site;
+  const { open } = shared;
+  if (open?.sentence !== index || lead.senses.some((sense) => sense !== 'level')) return false;
+  let at = lead.from - 1;
+  while (items[at]?.t === 'time') at--;
+  const before = items[at];
+  if (before?.t !== 'lex') return false;
+  const isNamed = before.lex.cls === 'prior' || (before.lex.cls === 'versus' && items[at + 1]?.key === 'mức');
+  if (!isNamed || /hơn$/.test(items[at - 1]?.key ?? '')) return false;
+  if (figure.unit.kind === 'percent') return isOfSize(site, open);
+  const isStated = lead.paren || lead.senses.length > 0 || items[at + 1]?.key === 'mức';
+  return isStated && figure.unit.text.split(' ').at(-1) === open.unit?.split(' ').at(-1);
+}
+
 /** The base whose value this figure is, if it is one. */
 function baseTold(site: Site, role: Role, open: Draft): Base | null {
   const { lead, region, shared, items, at } = site;
   if (region.against !== undefined && (lead.paren || isOfSize(site, open))) return region.against;
-  if (isGrowthCompared(site) || followsComparedRate(site)) {
+  if (isGrowthCompared(site) || followsComparedRate(site) || followsEarlierTime(site)) {
     return { kind: 'prior', text: '', start: startOf(items, at), end: endOf(items, at) };
   }
   // "tăng 6%, cao hơn mức 4% của cùng kỳ năm trước"
@@ -88,7 +104,9 @@ function readEquivalent(site: Site, role: Role, open: Draft): boolean {
     attachRelation(site, open, { type: 'yoy_abs', ...figureValue(figure, fell), unit: figure.unit.text });
     return true;
   }
-  create(site, role, open.indicator, { after: tail.to, inherited: true });
+  // "Tỷ lệ hộ nghèo 3%, tương đương 1.250 hộ"
+  const name = figure.unit.kind === 'count' ? open.indicator.replace(/^t[ỷỉ] lệ /iu, 'số ') : open.indicator;
+  create(site, role, name, { after: tail.to, inherited: true });
   shared.open = open;
   return true;
 }
@@ -97,8 +115,11 @@ function readEquivalent(site: Site, role: Role, open: Draft): boolean {
 export function fillGrowth(site: Site, role: Role): boolean {
   const { figure, lead, shared, index, items, tail } = site;
   const { open } = shared;
-  if (open === null || open.sentence !== index || !open.growth || role.role !== 'level') return false;
-  if (open.unit !== '%' || open.relations.length === 0) return false;
+  if (open?.sentence !== index || role.role !== 'level' || open.relations.length === 0) return false;
+  // "Thu ngân sách bằng 64% dự toán, đạt 410 tỷ đồng"
+  const isShareAlone =
+    open.unit === undefined && !lead.aim && lead.times.length + site.region.times.length === 0;
+  if (!isShareAlone && !(open.growth && open.unit === '%')) return false;
   if (
     !['money', 'physical', 'count'].includes(figure.unit.kind) ||
     lead.paren ||

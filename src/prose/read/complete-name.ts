@@ -6,18 +6,20 @@ import { startsWithHead } from './conjunct.ts';
 import { isLocality } from './is-locality.ts';
 import { isDeedAlone, isRateName } from './judge.ts';
 import { nameText } from './names.ts';
-import type { Draft, Site } from './site.ts';
+import { type Draft, type Site, withoutScale } from './site.ts';
 import { endOf, startOf } from './spans.ts';
 import {
   aboutOf,
   BARE,
   DIMENSION,
+  fieldOf,
   HAS_MEASURE,
   lowerFirst,
   OWNER,
   SIZED_AFTER_COMMA,
   spentCapital,
   subjectOf,
+  summedBefore,
   underShare,
   workBefore,
 } from './subject.ts';
@@ -76,7 +78,7 @@ const DONE =
   /(?<!\p{L})(?:trồng|gieo|cấy|nuôi|khai|cải|chăm|giao|thu|cho|đất|khu|cụm|dự|quy|mở|chuyển|tưới|đạt|được|bị|có|của|phá|cháy|bảo|giải|thực)(?!\p{L})/iu;
 
 /** "Nghệ đỏ trồng 18 ha, thu 360 tấn", "ngô 73 ha": what grows names its area and its harvest. */
-function fieldOf({ figure, shared, index, region }: Site, name: string): string | null {
+function cropField({ figure, shared, index, region }: Site, name: string): string | null {
   const { open } = shared;
   const unit = figure.unit.text;
   if (/^(?:tấn|tạ)$/.test(unit) && /^thu(?: hoạch)?$/iu.test(name)) {
@@ -98,6 +100,7 @@ function sharedOpening({ shared, index, figure, lead, region }: Site, name: stri
   if (open === null || open.sentence !== index || open.unit !== figure.unit.text || region.semicolon)
     return null;
   const opening = name.toLowerCase().split(' ').slice(0, 2);
+  if (/ (?:chưa|đã|đang) /u.test(name)) return null;
   if (opening.length < 2 || lead.senses.length > 0 || lead.colon || open.growth) return null;
   const at = ` ${open.indicator.toLowerCase()} `.indexOf(` ${opening.join(' ')} `);
   const counted = ` ${figure.unit.text}`;
@@ -107,7 +110,9 @@ function sharedOpening({ shared, index, figure, lead, region }: Site, name: stri
 
 const MAX_VARIANT_WORDS = 4;
 /** "Tỷ lệ chuyên cần bậc tiểu học 98%, THCS 96%". */
-const RATE_OF_LEVEL = /^(?<rate>tỷ lệ .+?) (?:bậc|cấp|khối|ở|của)(?= )/iu;
+const RATE_OF_LEVEL = /^(?<rate>t[ỷỉ] lệ .+?) (?:bậc|cấp|khối|ở|của)(?= )/iu;
+const LAST_SCHOOL =
+  /(?<! bậc| cấp| khối) (?:mầm non|mẫu giáo|tiểu học|thcs|thpt|trung học(?: cơ sở| phổ thông)?)$/iu;
 const SCHOOL = /^(?:mầm non|mẫu giáo|tiểu học|thcs|thpt|trung học)(?!\p{L})/iu;
 
 /**
@@ -118,10 +123,12 @@ function variantOf({ shared, index, figure, region }: Site, name: string): strin
   const { open } = shared;
   if (open === null || open.unit !== '%' || figure.unit.kind !== 'percent' || open.growth) return null;
   if (index - open.sentence > 1) return null;
-  const again = /^(?:tỷ lệ|con số|chỉ số) này\s*/iu.exec(name);
+  const again = /^(?:t[ỷỉ] lệ|con số|chỉ số) này\s*/iu.exec(name);
   if (again !== null) return `${open.indicator} ${name.slice(again[0].length)}`.trim();
   const words = name.split(' ');
   if (open.sentence !== index || words.length > MAX_VARIANT_WORDS || startsWithHead(region.name)) return null;
+  const school = LAST_SCHOOL.exec(open.indicator);
+  if (school !== null && SCHOOL.test(name)) return `${open.indicator.slice(0, school.index)} ${name}`;
   const level = RATE_OF_LEVEL.exec(open.indicator)?.groups?.rate;
   if (level !== undefined && SCHOOL.test(name)) return `${level} ${name}`;
   const first = words[0]?.toLowerCase() ?? '';
@@ -129,9 +136,21 @@ function variantOf({ shared, index, figure, region }: Site, name: string): strin
   return at > 0 && isRateName(open.indicator) ? `${open.indicator.slice(0, at)}${lowerFirst(name)}` : null;
 }
 
+const MARKET = /^(?<what>.+ (?:từ|sang|thị trường))(?: \p{Lu}\p{L}*)+$/u;
+
+/** "khách đến từ Nga 76 nghìn lượt, Anh 29 nghìn lượt": a country alone takes the place of the one before it. */
+function otherMarket({ shared: { open }, index, text, region }: Site): string | null {
+  const what = open?.sentence === index ? MARKET.exec(open.indicator)?.groups?.what : undefined;
+  if (what === undefined) return null;
+  const name = nameText(text, region.name);
+  return /^\p{Lu}\p{L}*(?: \p{Lu}\p{L}*)*$/u.test(name) ? `${what} ${name}` : null;
+}
+
 /** The name with what its sentence, list or text leaves to be understood. */
 export function completeName(site: Site, name: string): Named {
   const { figure, region, shared, text } = site;
+  const market = otherMarket(site);
+  if (market !== null) return { name: market };
   // "Tân Lập mới [đạt 29%]"
   const place = region.name.at(-1)?.key === 'mới' ? region.name.slice(0, -1) : region.name;
   if (isLocality(text, place) && name.startsWith(nameText(text, place))) {
@@ -142,6 +161,14 @@ export function completeName(site: Site, name: string): Named {
   }
   // "cả năm đón 900.000 lượt": who is counted in tourism
   if (/^đón$/iu.test(name) && /lượt$/u.test(figure.unit.text)) return { name: `${name} lượt khách` };
+  // "Tổng mức bán lẻ tăng 11%, nếu loại trừ yếu tố giá tăng 8%"
+  if (/^(?:nếu )?(?:loại trừ|trừ|không tính) /iu.test(name) && shared.open !== null)
+    return { name: `${shared.open.indicator} (${lowerFirst(name).replace(/^nếu /u, '')})` };
+  // "bình quân toàn huyện đạt 17 tiêu chí/xã"
+  if (figure.unit.kind === 'count' && /^bình quân(?: mỗi xã| toàn (?:tỉnh|huyện)| chung)$/iu.test(name))
+    return { name: `số ${figure.unit.text.split('/')[0]} ${lowerFirst(name)}` };
+  const summed = summedBefore(site, name);
+  if (summed !== null) return { name: summed };
   const first = ranked(site, name);
   if (first !== null) return first;
   if (SIZED_AFTER_COMMA.test(name)) return { name: name.replace(SIZED_AFTER_COMMA, ' $1') };
@@ -151,8 +178,10 @@ export function completeName(site: Site, name: string): Named {
   }
   // "còn 900 hộ nghèo, tỷ lệ 6%": the share of what was counted
   const counted = site.shared.open;
-  if (/^tỷ lệ$/iu.test(name) && counted?.sentence === site.index && counted.unit !== '%')
+  if (/^t[ỷỉ] lệ$/iu.test(name) && counted?.sentence === site.index && counted.unit !== '%')
     return { name: `${name} ${aboutOf(counted.indicator) ?? ''}`.trim() };
+  const rated = /^t[ỷỉ] lệ$/iu.test(name) ? fieldOf(site) : null;
+  if (rated !== null) return { name: `${name} ${rated.replace(/^giảm nghèo.*/u, 'hộ nghèo')}` };
   const carried = carriedHead(site, name, HAS_MEASURE.test(name));
   if (carried !== null) return { name: carried };
   // visitors of a text about tourism
@@ -172,10 +201,12 @@ export function completeName(site: Site, name: string): Named {
     return { name: `${shared.measured} ${lowerFirst(name)}` };
   const alike = underShare(site, name) ?? variantOf(site, name) ?? sharedOpening(site, name);
   if (alike !== null) return { name: alike };
-  const field = fieldOf(site, name);
+  const field = cropField(site, name);
   if (field !== null) return { name: field };
   // "giá trị thực hiện 96 tỷ đồng": the verb after the noun identifies the value.
   if (/^(?:tổng )?(?:giá trị|vốn|số vốn|khối lượng)$/iu.test(name) && site.lead.verbs.at(-1) === 'thực hiện')
+    return { name: `${name} thực hiện` };
+  if (/^vốn /iu.test(name) && site.lead.verbs.length > 1 && site.lead.verbs.at(-1) === 'thực hiện')
     return { name: `${name} thực hiện` };
   // "Quỹ khuyến học: vận động được 90 triệu đồng"
   const isBareDeed = isDeedAlone(region.name) && name === nameText(text, region.name);
@@ -186,14 +217,18 @@ export function completeName(site: Site, name: string): Named {
     const { head = name, rest = '' } = bare.groups;
     const subject = subjectOf(site, head);
     if (subject !== null && !name.toLowerCase().includes(subject.toLowerCase()))
-      return { name: rest === ' đăng ký' ? `${name} ${subject}` : `${head} ${subject}${rest}` };
+      return { name: rest === ' đăng ký' ? `${name} ${subject}` : `${joinOnce(head, subject)}${rest}` };
     return { name };
   }
   // "giải ngân đạt 95% kế hoạch" of the capital that the title or an earlier sentence names
-  const spent = /^(?:tỷ lệ )?giải ngân$/iu.test(name) ? spentCapital(site) : null;
+  const spent = /^(?:t[ỷỉ] lệ )?giải ngân$/iu.test(name) ? spentCapital(site) : null;
   if (spent !== null) return { name: `${name} ${spent}` };
   const whole = shared.part ? shared.parent : shared.within;
-  if (whole !== null && whole.unit === figure.unit.text && figure.unit.kind !== 'percent')
+  if (
+    whole !== null &&
+    withoutScale(whole.unit) === withoutScale(figure.unit.text) &&
+    figure.unit.kind !== 'percent'
+  )
     return { name: asPartOf(whole.indicator, name) };
   return { name };
 }
@@ -208,8 +243,16 @@ function asPartOf(name: string, part: string): string {
     return part.toLowerCase().endsWith(opening.trim().toLowerCase()) ? part : `${opening}${lowerFirst(part)}`;
   }
   if (HAS_MEASURE.test(part)) return part;
+  if (/^(?:quốc tế|nội địa|trong nước|nước ngoài)$/iu.test(part) && /khách/iu.test(whole))
+    return `khách ${part}`;
   const noun = /(?:^|\s)(sản lượng|diện tích|khối lượng|doanh thu|giá trị|kim ngạch|đàn)(?:\s|$)/iu.exec(
     whole,
   )?.[1];
   return noun === undefined ? part : `${lowerFirst(noun)} ${lowerFirst(part)}`;
+}
+
+/** "tổng số thu" of "thu ngân sách" is "tổng số thu ngân sách". */
+function joinOnce(head: string, subject: string): string {
+  const last = head.slice(head.lastIndexOf(' ') + 1);
+  return `${head} ${subject.startsWith(`${last} `) ? subject.slice(last.length + 1) : subject}`;
 }

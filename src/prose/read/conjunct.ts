@@ -3,7 +3,7 @@
 import type { Item } from './items.ts';
 import { DEEDS } from './lexicon/actors.ts';
 import { UNITS } from './lexicon/units.ts';
-import { CLAUSE_WORDS, HEADS, PLACES } from './lexicon/words.ts';
+import { CLAUSE_WORDS, FALSE_HEADS, HEADS, PLACES } from './lexicon/words.ts';
 import { matchItems } from './match-items.ts';
 import { endOf, startOf } from './spans.ts';
 
@@ -14,7 +14,8 @@ export const isLex = (item: Item | undefined, classes: readonly string[]): boole
 
 export const wordCount = (xs: readonly Item[]): number =>
   xs.reduce((n, x) => n + (x.t === 'word' ? 1 : x.t === 'lex' ? x.key.split(' ').length : 0), 0);
-export const startsWithHead = (xs: readonly Item[]): boolean => xs.length > 0 && matchItems(HEADS, xs, 0) > 0;
+export const startsWithHead = (xs: readonly Item[]): boolean =>
+  matchItems(HEADS, xs, 0) > 0 && matchItems(FALSE_HEADS, xs, 0) === 0;
 /** A place or a time and nothing else: "toàn huyện", "toàn khối", "đến nay". */
 export function isPlace(xs: readonly Item[]): boolean {
   const [first] = xs;
@@ -100,6 +101,8 @@ export function chooseConjunct(slice: Item[], isTitle = false): Item[] {
   while (k > 0 && stripFront(partAt(k)).length === 0) k--;
   // "Thu ngân sách đều vượt chỉ tiêu, [đạt 231%]": of a clause that is over only its subject is taken
   const over = k < parts.length - 1;
+  // "Về dịch vụ lưu trú, 6 tháng [tăng 17%]": the topic is all that the clause names
+  if (over && k === 0 && slice[0]?.key === 'về' && !isClause(partAt(0))) return partAt(0).slice(1);
   if (over && ADJUNCT.has(partAt(k).find((x) => x.t !== 'mark' && x.t !== 'list')?.key ?? '')) return [];
   // "73 tỷ đồng, vượt dự toán, [bằng 145%]": a clause without a subject
   if (
@@ -125,7 +128,7 @@ export function chooseConjunct(slice: Item[], isTitle = false): Item[] {
     if (isPlace(stripFront(chosen)) && !isLevelOfList(before, chosen)) return chosen;
   }
   const about =
-    /^(?:về|theo|đối|trong|trên|tại|ở|ngay|dịp|nhân|vào)$/.test(partAt(0)[0]?.key ?? '') &&
+    /^(?:về|theo|đối|trong|trên|tại|ở|ngay|dịp|nhân|vào|qua|sau|nhờ)$/.test(partAt(0)[0]?.key ?? '') &&
     cutFront(partAt(0)) === 0
       ? 1
       : 0;
@@ -149,6 +152,8 @@ function joinWith(left: Item[], chosen: readonly Item[], right: readonly Item[])
   if (lacksFigure(left) && !isLex(chosen[0], ['part', 'estimate'])) return left;
   if (opensAnew(chosen)) return null;
   if (startsWithHead(stripFront([...chosen])) && !sharesSyllable(left, chosen)) return null;
+  const deeds = joinDeeds(left, right);
+  if (deeds !== undefined) return deeds;
   const opening = cutFront(left);
   if (listsNouns(left, right)) return opening > 0 ? left.slice(opening) : left;
   const bare = stripFront(left);
@@ -170,8 +175,23 @@ function joinWith(left: Item[], chosen: readonly Item[], right: readonly Item[])
   const isClosed =
     isClause(goesOn && opener > 0 ? left.slice(0, opener) : left) ||
     isPlace(bare) ||
+    left.at(-1)?.key === 'này' ||
     left.every((x) => x.t === 'time' || /^(?:ngay|trong|từ)$/.test(x.key));
   return isClosed ? null : left;
+}
+
+const MAX_DEED_WORDS = 4;
+
+/**
+ * A deed after a comma shares its object only with a deed right before it: "hoàn thành xây mới, [sửa chữa 20 căn]", but
+ * not "tuần tra trên các tuyến trọng điểm, [phát hiện 15 vụ]". Undefined where the parts are no such pair.
+ */
+function joinDeeds(left: Item[], right: readonly Item[]): Item[] | null | undefined {
+  if (matchItems(DEEDS, right, 0) === 0 || startsWithHead(stripFront(left))) return undefined;
+  if (left.some((x) => x.key.startsWith('được'))) return undefined;
+  const last = left.findIndex((_, i) => matchItems(DEEDS, left, i) === left.length - i);
+  if (last > 0) return left.slice(last);
+  return last < 0 && wordCount(stripFront(left)) > MAX_DEED_WORDS ? null : undefined;
 }
 
 /** "ngân sách trung ương, [tỉnh]": the level alone goes on with a list of levels. */
@@ -216,7 +236,10 @@ function lacksFigure(left: readonly Item[]): boolean {
 
 /** The words before the first verb of a clause; all of them where there is no verb. */
 function subjectOf(xs: Item[]): Item[] {
-  const verb = xs.findIndex((x, i) => i > 0 && isLex(x, ['verb', 'plan']));
+  // "Dịch vụ phát triển ổn định", but "chi đầu tư phát triển"
+  const develops = (i: number): boolean =>
+    xs[i]?.key === 'phát' && xs[i + 1]?.key === 'triển' && xs[i - 1]?.key !== 'tư' && !startsWithHead(xs);
+  const verb = xs.findIndex((x, i) => i > 0 && (isLex(x, ['verb', 'plan']) || develops(i)));
   return verb > 0 ? xs.slice(0, verb) : xs;
 }
 
@@ -234,7 +257,7 @@ const opensAnew = (xs: readonly Item[]): boolean =>
 
 /** "Diện tích đã thu hoạch": a noun with a clause of its own, while in "Tỉnh đã trồng" a verb begins. */
 const isAmount = (xs: readonly Item[]): boolean =>
-  /^(?:tổng )?(?:diện tích|năng suất|sản lượng|khối lượng|số (?!liệu)|lượng|vốn|kinh phí|công suất)/u.test(
+  /^(?:tổng )?(?:diện tích|năng suất|sản lượng|khối lượng|số (?!liệu)|lượng|vốn|kinh phí|công suất|lúa |cây |trà lúa|thu ngân sách)/u.test(
     stripFront([...xs])
       .slice(0, 4)
       .map((x) => x.key)
@@ -259,6 +282,25 @@ const PURPOSES = new Map([
   ['đề', 'nghị'],
 ]);
 
+/** The last word of an opener, and the words one of which must precede it. */
+const SUBJECT_OPENERS = new Map<string, readonly string[]>([
+  ...'dù bởi nếu khiến tức thì khi làm'.split(' ').map((word): [string, string[]] => [word, []]),
+  ['cho', ['làm']],
+  ['bố', ['công']],
+  ['lại', ['mang', 'đem']],
+  ['về', ['mang']],
+]);
+
+/** "Dù [lượng khách]", "mưa lớn làm cho [giá rau]", "Cục Thống kê công bố [chỉ số giá]": a quantity is the subject after it. */
+function opensSubject(xs: readonly Item[], at: number): boolean {
+  const key = xs[at]?.key ?? '';
+  const before = SUBJECT_OPENERS.get(key);
+  if (before === undefined || (before.length > 0 && !before.includes(xs[at - 1]?.key ?? ''))) return false;
+  if ((key === 'khi' && at > 0) || (key === 'làm' && at <= 1)) return false;
+  const rest = stripFront(xs.slice(at + 1));
+  return rest.length > 0 && ((at === 0 && key === 'dù') || startsWithHead(rest) || rest[0]?.key === 'giá');
+}
+
 /** The number of leading items up to a word after which a name begins: "… cho thấy", "gồm", "là" + noun, "đã". */
 function cutFront(xs: readonly Item[]): number {
   let brackets = 0;
@@ -276,6 +318,7 @@ function cutFront(xs: readonly Item[]): number {
       return i + 1;
     // "rà soát nguồn thu, bảo đảm [tổng thu ngân sách]", "đôn đốc để [thu ngân sách]": what is to be reached is the name
     if (opensPurpose(xs, i)) return i + (item.key === 'để' || item.t === 'lex' ? 1 : 2);
+    if (opensSubject(xs, i)) return i + 1;
     if (item.t !== 'lex') continue;
     // "trả kết quả đúng hạn" is a noun's, "kết quả, …" begins a name
     const isObject = item.key === 'kết quả' && /^(?:trả|có)$/.test(xs[i - 1]?.key ?? '');
@@ -302,7 +345,7 @@ function cutFront(xs: readonly Item[]): number {
     if (item.lex.cls === 'aim' && i > 0 && i < xs.length - 1) return i + 1;
     if (item.key === 'là' && startsWithHead(xs.slice(i + 1))) return i + 1;
     // "Sau sáp nhập xã có tổng số [15 xóm]"
-    if (item.key === 'có' && xs[i + 1]?.key === 'tổng') return i + 1;
+    if ((item.key === 'có' || item.key === 'đạt') && xs[i + 1]?.key === 'tổng') return i + 1;
     // "nền đường đã xong": a state belongs to its noun, while a deed has a name of its own
     const isState = i === xs.length - 2 && /^(?:xong|đầy|cạn|hỏng|mất|phủ)$/.test(xs[i + 1]?.key ?? '');
     if (/^(?:đã|sẽ)$/.test(item.key) && i > 0 && i < xs.length - 1 && !isAmount(xs) && !isState) return i + 1;
@@ -313,6 +356,7 @@ function cutFront(xs: readonly Item[]): number {
       xs.length - i <= 4 &&
       !isLex(xs[i + 1], ['prior']) &&
       !startsWithHead(xs.slice(i + 1)) &&
+      !lacksFigure(xs.slice(0, i)) &&
       isClause(xs.slice(0, i))
     )
       return i + 1;
@@ -333,6 +377,7 @@ export function stripFront(xs: Item[]): Item[] {
     else if (isLex(x, ['part', 'link', 'estimate', 'aim', 'cut', 'hedge', 'from', 'adverb'])) i++;
     else if (/^(?:vào|trong|để)$/.test(x.key) && (next?.key === 'mức' || startsWithHead(xs.slice(i + 1))))
       i++;
+    else if (x.key === 'phải' && matchItems(DEEDS, xs, i + 1) > 0) i++;
     else if (x.key === 'còn lại' && next !== undefined) i++;
     else if (x.key === 'trong' && SPAN.test(next?.key ?? '')) i += 2;
     else if (/^(?:mỗi|hàng) năm$/.test(x.key) || x.key === 'nay') i++;
@@ -375,7 +420,8 @@ export function stripBack(xs: Item[]): Item[] {
     // "đoạn 3 năm" goes, "trẻ 5 tuổi" stays
     const isAge = x.t === 'figure' && /^(?:trẻ|em|người|niên|sinh)$/.test(xs[end - 2]?.key ?? '');
     const length = x.t === 'figure' && x.figure.unit.kind === 'never' && !isAge;
-    if (mark || small || preposition || edge || length || x.t === 'time') end--;
+    const until = x.key === 'tính' && xs[end]?.key === 'đến';
+    if (mark || small || preposition || edge || until || length || x.t === 'time') end--;
     else break;
   }
   return xs.slice(0, end);

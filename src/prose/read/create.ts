@@ -9,6 +9,7 @@ import { completeName } from './complete-name.ts';
 import type { Figure } from './figures.ts';
 import type { Item } from './items.ts';
 import { isGrowthName, isRateName } from './judge.ts';
+import { trimName } from './names.ts';
 import { countedNoun, type Draft, type Site } from './site.ts';
 import { endOf, startOf } from './spans.ts';
 import { lowerFirst } from './subject.ts';
@@ -25,7 +26,7 @@ export function create(site: Site, role: Role, rawName: string, how: Made): void
   const { figure, lead, tail, region, shared, items, at, out } = site;
   const percent = figure.unit.kind === 'percent';
   const structural = shared.head !== null && percent && role.role === 'level' && !lead.aim && !made.inherited;
-  let name = rawName;
+  let name = trimName(rawName);
   const planned = PLANNED.exec(name);
   if (planned !== null && planned.index > 0) {
     // "Thu ngân sách theo kế hoạch là 500 tỷ đồng"
@@ -66,7 +67,9 @@ export function create(site: Site, role: Role, rawName: string, how: Made): void
   const growth =
     role.role === 'growth' ||
     lent ||
-    (percent && role.role === 'level' && (isGrowthName(name) || region.inverted !== null));
+    (percent &&
+      role.role === 'level' &&
+      (isGrowthName(name) || region.inverted !== null || isSaidToGrow(site, name)));
   const fall = (role.role === 'growth' && role.fall) || region.inverted === 'fall';
   // "giảm lỗ 8 tỷ đồng": the size of the reduction under a name that says so
   const reduced = !growth && !percent && role.role === 'level' && region.inverted === 'fall';
@@ -75,6 +78,8 @@ export function create(site: Site, role: Role, rawName: string, how: Made): void
   const named = region.name.length > 0 && !made.inherited;
   // "góp vào mức tăng GRDP 7%": the growth is the figure, its name what grew
   if (growth) name = name.replace(/^mức tăng (?:của )?(?!trưởng)(?=\S)/iu, '');
+  if (growth && /^(?:nền )?kinh tế(?: (?:của |toàn )?(?:tỉnh|huyện|xã|thành phố|thị xã))?$/iu.test(name))
+    name = 'tăng trưởng kinh tế';
   const draft: Draft = {
     start: Math.min(named ? startOf(region.name, 0) : startOf(items, at), opens),
     end: Math.max(endOf(items, Math.max(made.after, tail.to) - 1), endOf(items, at)),
@@ -114,7 +119,7 @@ export function create(site: Site, role: Role, rawName: string, how: Made): void
   if (region.part && shared.parent !== null && !made.inherited) draft.whole = shared.parent;
   if (shared.part && shared.parent !== null) draft.list = shared.parent;
   const { open } = shared;
-  const withIt = items[lead.from - 1]?.key === 'với' && countedNoun(figure) !== '';
+  const withIt = /^(?:với|\/)$/.test(items[lead.from - 1]?.key ?? '') && countedNoun(figure) !== '';
   if (withIt && open?.sentence === site.index && /đồng$/u.test(open.unit ?? '')) draft.beside = open;
   if (shared.ahead !== null) draft.relations.push(shared.ahead);
   const price = priceBasis(site);
@@ -148,11 +153,23 @@ function underHead(site: Site, name: string): string {
   const whole = isNamed
     ? name
     : shared.head === 'tỷ trọng'
-      ? `tỷ trọng ${lowerFirst(name)}`
+      ? `${/^(?:số|nợ|học sinh|trẻ|người|hộ)(?!\p{L})/iu.test(name) ? 'tỷ lệ' : 'tỷ trọng'} ${lowerFirst(name)}`
       : `${shared.head}: ${name}`;
   shared.headSum += Number(figure.value ?? figure.max ?? 0);
-  if (shared.headSum > 99.4) shared.head = null;
+  // rates of several groups add up to anything, the shares of a structure to 100
+  const isRates = /^t[ỷỉ] lệ/iu.test(shared.head ?? '') && (shared.headSum > 100.6 || figure.value === '100');
+  if (shared.headSum > 99.4 && !isRates) shared.head = null;
   return whole;
+}
+
+/** "Công nghiệp tăng trưởng khá, đạt 9,5%": the figure is the growth that the clause before it praised. */
+function isSaidToGrow({ text, region, items, lead }: Site, name: string): boolean {
+  const end = region.name.at(-1)?.end;
+  return (
+    end !== undefined &&
+    !isRateName(name) &&
+    / tăng trưởng [^,;]+, $/u.test(text.slice(end, startOf(items, lead.from)))
+  );
 }
 
 /** One verb for many figures: the parts of a growth, and bare figures after one, are growths too. */
@@ -274,7 +291,7 @@ function priceBasis(site: Site): 'constant' | 'current' | null {
 
 /** The name of a part that is incomplete without its whole: "có văn bằng", "các xã đặc biệt khó khăn". */
 const needsWhole = (name: string): boolean =>
-  /^(?:có|các|ở|tại|trong|không|nữ|nam|đồng bào|vùng|khu vực (?:thành|nông)|(?:huyện|xã) (?:nghèo|đặc biệt|vùng|miền)|thành thị|nông thôn|nâng cao|kiểu mẫu|đạt|cấp)(?:\s|$)/iu.test(
+  /^(?:có|các|ở|tại|trong|không|nữ|nam|đồng bào|vùng|khu vực (?:thành thị|đô thị|nông thôn|nội thành|ngoại thành)|(?:huyện|xã) (?:nghèo|đặc biệt|vùng|miền)|thành thị|nông thôn|nâng cao|kiểu mẫu|đạt|cấp)(?:\s|$)/iu.test(
     name,
   );
 

@@ -61,12 +61,13 @@ const PATTERN = new RegExp(
     `(?<![\\d/.,-])(?<nd>${D})${S}(?<sep>[/.-])${S}(?<nm>${M})${S}\\k<sep>${S}(?<ny>${Y})(?!\\d)`,
     `(?<![\\d/.,-])(?<sd>${D})(?<sep2>[/.-])(?<sm>${M})(?![\\d/%-]|[.,]\\d)`,
     `(?<q>[Qq](?:u[ýí]|úy))${S}(?<qn>IV|I{1,3}|[1-4])(?![\\p{L}\\d])(?:(?<ql>${LAST_YEAR})|${named(YEAR_AFTER, 'qy')})`,
-    `(?<![\\d/.,-])(?<mn>0?[1-9]|1[0-2]|ba|sáu|chín|(?:hai|bốn|năm|bảy|tám|mười một|mười)(?= tháng (?:đầu năm|năm ${Y})))${S}tháng(?<part>${S}(?:đầu|cuối)(?:${S}năm)?|${S}của${S}năm|${S}năm|${S}qua|${S}tính)?(?:${S}(?:học${S})?(?<my>${Y}))?(?!\\d)`,
+    `(?<![\\d/.,-])(?<mn>0?[1-9]|1[0-2]|ba|sáu|chín|(?:hai|bốn|năm|bảy|tám|mười một|mười)(?= tháng (?:đầu năm|năm ${Y})))${S}tháng(?<part>${S}(?:đầu|cuối)(?:${S}năm)?|${S}của${S}năm|${S}năm|${S}qua|${S}tính)?(?:(?:/|${S})(?:học${S})?(?<my>${Y}))?(?!\\d)`,
     `(?<half>[Nn]ửa${S}(?:đầu|cuối)|[Đđ]ầu|[Cc]uối)${S}năm${S}(?<hy>${Y})(?!\\d)`,
     `(?<first>[Tt]háng)${S}đầu(?:${S}tiên)?(?:${S}của)?${S}năm(?![\\p{L}]|${S}học)(?:${S}(?<fy>${Y})(?!\\d))?`,
     `(?<tm>[Tt]háng)${S}(?<tn>${M}|${MONTH_WORDS})(?:(?:${S}[-/.]${S}|${S}năm${S})(?<ty>${Y})|(?<tl>${LAST_YEAR}))?(?![\\d/]|[.,-]\\d)`,
     `(?<![\\d/.,])(?:(?<lead>[Gg]iai${S}đoạn|[Tt]hời${S}k[ỳì]|[Nn]hiệm${S}k[ỳì]|[Nn]ăm${S}học|[Cc]ác${S}năm|[Nn]ăm)${S})?(?:[Tt]ừ${S}(?:năm${S})?)?(?<ra>${Y})${S}(?:-|đến${S}(?:năm${S})?)${S}(?<rb>${Y})(?![\\d%/])`,
     `(?<yl>[Nn]ăm)${S}(?<yy>${Y})(?!\\d|[.,]\\d)`,
+    `(?<= )(?<bare>${Y})(?![\\d/%]|[.,]\\d)`,
   ].join('|'),
   'giu',
 );
@@ -250,6 +251,10 @@ function readMatch(g: Groups, start: number, end: number, text: string): TimeMen
     ];
   }
   const lead = text.slice(Math.max(0, start - 22), start);
+  if (g.bare !== undefined)
+    return isBareYear(lead, text.slice(end, end + 12))
+      ? [{ ...make('year', start, end, '', g.bare), aside: true }]
+      : [];
   const aside = /(?:so sánh|cố định|hiện hành|gốc|so với|so|bằng|cùng kỳ|\bck)[ \n]{0,3}$/iu.test(lead);
   const until = /(?:đến|tới)(?:[ \n](?:cuối|hết))?[ \n]{0,3}$/iu.test(lead);
   const since = /từ[ \n]{0,3}$/iu.test(lead) && /^[ \n]{0,3}(?:đến|tới) nay/u.test(text.slice(end, end + 12));
@@ -262,6 +267,13 @@ function readMatch(g: Groups, start: number, end: number, text: string): TimeMen
     },
   ];
 }
+
+const CLAUSE_GOES_ON =
+  /^ ?(?:$|[\n,;.:()]|(?:và|là|đạt|bằng|tăng|giảm|ước|vượt|nhưng|do|thì|trong)(?!\p{L}))/u;
+
+/** "so với cùng kỳ 2016", "95% kế hoạch 2017": a year without the word for it, which no unit follows. */
+const isBareYear = (before: string, after: string): boolean =>
+  /(?:cùng k[ỳì]|so với|so|\bck|%.*(?:kế hoạch|dự toán)) $/iu.test(before) && CLAUSE_GOES_ON.test(after);
 
 /** "Sau 9 tháng, …", "lũy kế 5 tháng đạt …" are the first months of the year; "thi công trong 6 tháng" is a length of time. */
 const SO_FAR = /(?:^|[\n:(]|trong|sau|qua|lũy kế|luỹ kế|chung|kết quả|và|so với|kỳ)[ \n]{0,3}$/iu;

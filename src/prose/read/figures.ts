@@ -33,6 +33,12 @@ const sameLine = (token: Token | undefined): token is Token =>
 export function readUnit(tokens: readonly Token[], at: number): Unit {
   const first = tokens[at];
   if (!sameLine(first)) return NO_UNIT;
+  // "1.131.tấn", "7.000 số hộ": a stray full stop or word after the numeral
+  const isStray = first.text === 'số' && matchPhrase(UNITS, tokens, at + 1)?.value.kind === 'count';
+  if (isStray || (continuesAfterStop(tokens, at) && tokens[at + 1]?.kind === 'word')) {
+    const unit = readUnit(tokens, at + 1);
+    return { ...unit, length: unit.length + 1 };
+  }
   const match = matchPhrase(UNITS, tokens, at);
   if (match === null) return guessUnit(tokens, at);
   let kind: UnitKind = match.value.kind;
@@ -50,14 +56,36 @@ export function readUnit(tokens: readonly Token[], at: number): Unit {
   if (kind === 'count' && first.key === 'điểm' && tokens[at + 1]?.key === 'cầu') kind = 'never';
   if (kind === 'never' && length === 1 && TIMES.test(first.key) && isAverageBefore(tokens, at))
     kind = 'physical';
+  if (kind === 'never' && (isHeldEvent(tokens, at) || isMembership(tokens, at))) kind = 'count';
   if (kind === 'never') return { text: '', kind, length, scaled, perYear: false };
   if (length === 1 && first.key === 'lượt') length += countedIn(tokens, at + 1);
   length += joinedNouns(tokens, at + length, match.value.group);
   const text = plainMoney(unitText(tokens, at, length).replace(/^tr(?= |$)/u, 'triệu'));
   if (tokens[at + length + 1]?.key === '/' && continuesAfterStop(tokens, at + length)) length++;
+  // "tỷ đồng đồng"
+  if (
+    kind === 'money' &&
+    tokens[at + length]?.key === 'đồng' &&
+    matchPhrase(UNITS, tokens, at + length)?.value.kind === 'money'
+  )
+    length++;
   const per = readPer(tokens, at + length);
   return { text: text + per.text, kind, length: length + per.length, scaled, perYear: per.text === '/năm' };
 }
+
+const EVENT = /^(?:buổi|hội|phiên|chuyên)$/;
+
+/** "tổ chức được 40 buổi tuyên truyền": meetings are counted where holding them is the result. */
+function isHeldEvent(tokens: readonly Token[], at: number): boolean {
+  if (!EVENT.test(tokens[at]?.key ?? '')) return false;
+  const from = Math.max(0, at - 5);
+  return /tổ chức(?: được)?(?: hơn| trên| gần)?$/.test(keys(tokens, from, at - 1 - from));
+}
+
+/** "25 hợp tác xã với 1.500 thành viên", unlike the members of a delegation. */
+const isMembership = (tokens: readonly Token[], at: number): boolean =>
+  tokens[at + 1]?.key === 'viên' &&
+  /(?:htx|hợp tác)/.test(keys(tokens, Math.max(0, at - 10), Math.min(at, 10)));
 
 const TIMES = /^(?:tuổi|ngày|giờ|phút)$/;
 const MAX_NAME_TOKENS = 18;
@@ -76,6 +104,7 @@ function isAverageBefore(tokens: readonly Token[], at: number): boolean {
 /** "500.000đ", "12 tỷ VNĐ", "300 trđ": the spellings of one currency. */
 const plainMoney = (unit: string): string =>
   unit
+    .replace(/(?<=^t[ỷỉ]|^triệu)(?=đồng)/u, ' ')
     .replace(/^tr[. ]?đ(?:ồng)?$/iu, 'triệu đồng')
     .replace(/(^|\s)(?:đ|vnđ|vnd|đồng việt nam)$/iu, '$1đồng');
 
@@ -279,6 +308,9 @@ const LEVEL = /^(?:xã|phường|thị trấn|huyện|quận|thị xã|thành ph
 function isOrdinal(tokens: readonly Token[], at: number, unit: Unit): boolean {
   if (/^(?:Phường|Quận|[Kk]h(?:óa|oá))$/.test(tokens[at - 1]?.text ?? '') && unit.kind === 'count')
     return true;
+  if (/^t(?:op|ốp)$/.test(tokens[at - 1]?.key ?? '')) return true;
+  // "năm thứ 2 trường tổ chức"; the visitor "thứ 1 triệu" is a count
+  if (tokens[at - 1]?.key === 'thứ' && /^(?:năm|lần|kỳ|họp)$/.test(tokens[at - 2]?.key ?? '')) return true;
   if (!NUMBERED.test(tokens[at - 1]?.key ?? '')) return false;
   if (!/^\d{1,2}$/.test(tokens[at]?.text ?? '')) return false;
   const after = tokens[at + 1 + unit.length];
@@ -332,6 +364,11 @@ function readPartOf(
   return { to: at + 1 + unit.length, value: first.value, ratio, unit };
 }
 
+/** "539 hộ/2.041 khẩu", "27 tỷ đồng/980 hộ": two figures, and no part of a whole. */
+const countsOther = (first: Unit, second: Unit): boolean =>
+  second.kind === 'count' &&
+  (first.kind !== 'count' || !first.text.split(' ').some((word) => second.text.split(' ').includes(word)));
+
 const RANGE_JOIN = new Set(['-', 'đến', 'tới']);
 
 /** A range ("6,0% - 6,5%", "từ 6 đến 35%") or a ratio ("66/112 thôn", "83,2%/50%"). */
@@ -366,8 +403,10 @@ function readSecond(
       return { from, to, min, max, signed: negative || below, unit, foreign };
     }
     if (join.key === '/' && signed === 0) {
+      if (skip > 0 && countsOther(own, unit)) return null;
       const chosen = unit.kind === 'none' && skip > 0 ? own : unit;
-      const ratio = { numerator: first.value, denominator: second.value };
+      const whole = chosen.kind === 'count' && !chosen.scaled ? second.other : undefined;
+      const ratio = { numerator: first.value, denominator: whole ?? second.value };
       return { from, to, value: first.value, ratio, signed: false, unit: chosen, foreign };
     }
   }

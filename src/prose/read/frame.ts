@@ -64,7 +64,8 @@ export function applyFrames(
     paragraph = sentence.paragraph;
     if (fresh) {
       beforeItems = none();
-      scopes.paragraph = none();
+      // "Trong đó, …" on a line of its own lists the parts of the paragraph before it
+      if (!/^Trong (?:đó|số)/u.test(words)) scopes.paragraph = none();
       if (!leads && !isItem) scopes.list = none();
       leads = false;
     } else if (isItem) scopes.paragraph = beforeItems;

@@ -133,17 +133,21 @@ function pushOne(tokens: readonly Token[], i: number, items: Item[]): number {
     const isNoun = match?.length === 1 && token.key === 'độ' && tokens[i + 1]?.kind !== 'num';
     if (match !== null && !isNoun && !(match.length === 1 && isProperName(tokens, i))) {
       const end = endOf(tokens, i + match.length - 1);
-      const key =
-        match.length === 1
-          ? token.key
-          : tokens
-              .slice(i, i + match.length)
-              .map((t) => t.key)
-              .join(' ');
-      items.push({ t: 'lex', lex: match.value, start: token.start, end, key });
+      items.push({ t: 'lex', lex: match.value, start: token.start, end, key: match.key });
       return match.length;
     }
     items.push({ t: 'word', text: token.text, start: token.start, end: token.end, key: token.key });
+    return 1;
+  }
+  // "744/820 hộ = 90,7%"
+  if (token.key === '=' && items.at(-1)?.t !== 'mark' && tokens[i + 1]?.kind === 'num') {
+    items.push({
+      t: 'lex',
+      lex: { cls: 'verb', sense: 'equal' },
+      start: token.start,
+      end: token.end,
+      key: 'bằng',
+    });
     return 1;
   }
   items.push({

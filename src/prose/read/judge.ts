@@ -41,7 +41,7 @@ export function isStructureHead(name: readonly Item[]): boolean {
 }
 
 const UI =
-  /^(?:lượt xem|lượt đọc|số lượt (?:xem|đọc|truy)|cập nhật(?: lúc| ngày| :| $)|chia sẻ|bình luận|đăng lúc|ảnh(?! hưởng)|tin liên quan|click|xem thêm|in bài|đăng ngày|ngày đăng|từ khóa|tags?|bản quyền|email|fax|hotline|copyright|(?:nguồn|theo dõi|điện thoại|giấy phép|địa chỉ)(?: :| #|$))/;
+  /^(?:lượt xem|lượt đọc|số lượt (?:xem|đọc|truy)|cập nhật(?: lúc| ngày| :| $)|chia sẻ|bình luận|đăng lúc|ảnh(?! hưởng)|tin liên quan|click|xem thêm|in bài|đăng ngày|ngày đăng|từ khóa|tags?|bản quyền|email|fax|hotline|copyright|bạn còn #|bạn vui lòng|(?:nguồn|theo dõi|điện thoại|giấy phép|địa chỉ)(?: :| #|$))/;
 
 /** Lines of a web page around the text: counters, captions, buttons. */
 export function isUiLine(items: readonly Item[]): boolean {
@@ -86,6 +86,9 @@ export const endsWithDeed = (name: readonly Item[]): boolean =>
 export const isDeedAlone = (name: readonly Item[]): boolean =>
   name.length > 0 && matchItems(DEEDS, name, 0) === name.length;
 
+const endsClause = (items: readonly Item[], at: number): boolean =>
+  items.slice(at + 1, at + 4).some((x) => x.t === 'mark');
+
 /** Whether a counted noun is a result worth keeping ("kết nạp 32 đảng viên"), not a number in passing. */
 export function isCountable(
   text: string,
@@ -112,13 +115,14 @@ export function isCountable(
     return false;
   // "Qua 2 vụ đông xuân và hè thu" is a time
   if (figure.unit.text === 'vụ' && SEASONS.test(text.slice(figure0(items, figure)))) return false;
-  if (PASSING.test(before)) return false;
+  // "không còn xã dưới 10 tiêu chí"
+  if (PASSING.test(before) || (/^không (?:còn|có) /.test(before) && lead.senses.length === 0)) return false;
   // "kiểm tra tại 10 xã": where something was done, and no result
   const at = items.findIndex((i) => i.t === 'figure' && i.figure === figure);
   const isPlaceOf = lead.senses.length === 0 && /^(?:tại|ở|giữa|đến)$/.test(items[at - 1]?.key ?? '');
   // "có 4.300 đảng viên ở 59 tổ chức cơ sở đảng" states the size of both.
   const sized = items[at - 2]?.t === 'figure' && /^(?:hiện )?có$/.test(items[at - 3]?.key ?? '');
-  if (isPlaceOf) return sized || before === 'sinh hoạt';
+  if (isPlaceOf) return sized || before === 'sinh hoạt' || before.endsWith('ảnh hưởng');
   // "Đây là 1 trong 2 xã làm điểm"
   if (figure.ratio?.numerator === '1' && /^là 0?1 trong/u.test(text.slice(startOf(items, at) - 3)))
     return false;
@@ -128,15 +132,19 @@ export function isCountable(
   // "400 tổ hòa giải với 2.500 hòa giải viên"
   const own = items.findIndex((i) => i.t === 'figure' && i.figure === figure);
   const [other, joint] = [items.slice(0, own).findLast((i) => i.t === 'figure'), items[own - 1]];
+  // "… 6 vườn mẫu và 3 lò sấy": the last item of a list of counts
+  const isListed = /^(?:và|,)$/.test(joint?.key ?? '') && region.name.length === 0 && endsClause(items, own);
   if (
     figure.unit.kind === 'guess' &&
-    joint?.key === 'với' &&
+    (joint?.key === 'với' || isListed) &&
     other?.t === 'figure' &&
     other.figure.unit.kind === 'count'
   )
     return true;
   // "lắp đặt 36 trụ nước": what a deed is done to is counted
   if (figure.unit.kind === 'guess' && lead.senses.length === 0 && endsWithDeed(region.name)) return true;
+  // "Toàn huyện có 45 lò sấy"
+  if (figure.unit.kind === 'guess' && region.place && /^(?:hiện )?có$/.test(lead.verbs[0] ?? '')) return true;
   // "khu dân cư kiểu mẫu thì có 21 khu"
   if (figure.unit.kind === 'guess' && region.name.length > 1 && region.name[0]?.key === figure.unit.text)
     return true;

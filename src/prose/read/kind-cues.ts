@@ -62,7 +62,7 @@ const GIVEN = [
   '(?:tổng )?vốn(?: [^,;:.()%]{0,90})? giao cho(?: [^,;:.()%]{0,40})? là',
   '(?:được|đã|vốn|tỉnh|huyện|phủ|dân|tw|trung ương) giao(?: [^,;:.()%]{0,40})? (?:vốn|dự toán|kế hoạch)',
   '(?:tổng )?(?:kế hoạch|dự toán|số) vốn(?! đăng ký| đầu tư đăng ký)(?: [^,;:.()%]{0,60})? (?:là|được giao|được bố trí)',
-  '(?:tổng )?(?:kế hoạch|dự toán)(?: [^,;:.()%]{0,60})? là',
+  '(?<!so với )(?:tổng )?(?:kế hoạch|dự toán)(?: [^,;:.()%]{0,60})? là',
 ];
 const pattern = (words: readonly string[]): RegExp => new RegExp(`${B}(?:${words.join('|')})${E}`, 'g');
 /** In headings only: in a sentence these nouns say little about its figures. */

@@ -88,10 +88,15 @@ function absorb(items: readonly Item[], i: number, lead: Lead, floor: number): b
     lead.verbs.push('thực hiện');
     return true;
   }
+  // "đạt thấp, mới được 120 tỷ đồng": "only", where no noun precedes it
+  if (item.key === 'mới' && lead.senses.length > 0 && /^(?:mark|time)$/.test(items[i - 1]?.t ?? ''))
+    return true;
   if (item.t !== 'lex') return false;
   const { lex } = item;
   switch (lex.cls) {
     case 'verb': {
+      // "số xã đạt chuẩn tăng thêm là 5 xã": what was added is the subject of the next verb
+      if (item.key === 'tăng thêm' && /^(?:là|đạt)$/.test(lead.verbs.at(-1) ?? '')) return false;
       lead.senses.push(lex.sense);
       lead.verbs.push(item.key);
       return true;

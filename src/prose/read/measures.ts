@@ -1,27 +1,33 @@
 // Extracts measures from clauses, figure by figure. `Shared` holds what several figures have in common, such as one
 // verb or noun.
 import { keepsBasis, noteBasis } from './basis.ts';
-import { growthOn, settleBase } from './comparison.ts';
+import { growthOn, isPlanBase, settleBase } from './comparison.ts';
+import type { Figure } from './figures.ts';
 import type { Item, Sentence } from './items.ts';
 import { isPersonal, isUiLine } from './judge.ts';
 import { type Lead, readLead } from './lead.ts';
 import { readOne } from './one-figure.ts';
 import {
   countsInName,
+  isDistance,
   isInsideName,
   isPerUnit,
   isScale,
+  isSizeClass,
   isSizeInTitle,
   lentDenominator,
   listedUnit,
+  namedUnit,
   nextFigure,
+  partUnit,
   startsRange,
 } from './pairs.ts';
 import type { PeriodAt } from './period-cues.ts';
-import { readRegion } from './region.ts';
+import { type Region, readRegion } from './region.ts';
+import { nameRespectively } from './respective.ts';
 import { type Draft, newShared, type Shared, type Site } from './site.ts';
 import { overlapsAny, type Spanned } from './spans.ts';
-import { readBase, readTail } from './tail.ts';
+import { baseAfterShare, readBase, readTail, type Tail } from './tail.ts';
 
 export function readMeasures(
   text: string,
@@ -59,7 +65,9 @@ export function readMeasures(
     }
     shared.fresh ||= sentence.paragraph !== paragraph;
     paragraph = sentence.paragraph;
+    const known = out.length;
     readSentence({ text, items: sentence.items, index, shared, out, used, cursor, periodAt });
+    if (out.length > known + 1) nameRespectively(sentence.items, out.slice(known));
   }
   return out;
 }
@@ -72,12 +80,19 @@ type Walk = Pick<Site, 'text' | 'items' | 'index' | 'shared' | 'out' | 'periodAt
   cursor: { at: number };
 };
 
+/** Built field by field: spreading `walk` for every figure is several times slower. */
+function siteOf(walk: Walk, at: number, figure: Figure, lead: Lead, tail: Tail, region: Region): Site {
+  const { text, items, index, shared, out, periodAt } = walk;
+  return { text, items, index, shared, out, periodAt, at, figure, lead, tail, region };
+}
+
 /** "So với tháng trước, CPI tăng 0,7%": a comparison that opens a sentence applies to its growth rates. */
 function noteOpeningBasis({ items, text, shared, index, periodAt }: Walk): void {
   const from = items[0]?.t === 'list' ? 1 : 0;
   const base = /^so(?: với)?$/.test(items[from]?.key ?? '') ? readBase(items, from)?.base : undefined;
   if (base === undefined) return;
   settleBase(base, periodAt(index, items.find((x) => x.t === 'figure')?.start ?? 0), text);
+  if (isPlanBase(base)) shared.listBase = base;
   noteBasis(shared, null, growthOn(base));
 }
 
@@ -91,7 +106,7 @@ function readSentence(walk: Walk): void {
     if (item.t !== 'figure' || i < cursor) continue;
     const lent = lentDenominator(items, i);
     const { unit } = item.figure;
-    const listed = listedUnit(items, i);
+    const listed = listedUnit(items, i) ?? namedUnit(items, i) ?? partUnit(items, i);
     const figure =
       lent !== ''
         ? { ...item.figure, unit: { ...unit, text: unit.text + lent } }
@@ -113,29 +128,24 @@ function readSentence(walk: Walk): void {
       const senses: Lead['senses'] = ['left'];
       const second = (items[j] as Item & { t: 'figure' }).figure;
       const region = readRegion(items, cursor, lead.from);
-      const site: Site = {
-        ...walk,
-        at: j,
-        figure: second,
-        lead: { ...arrived, senses, verbs: ['còn'] },
-        tail: end,
-        region,
-      };
+      const site = siteOf(walk, j, second, { ...arrived, senses, verbs: ['còn'] }, end, region);
       cursor = Math.max(readOne(site), j + 1);
       continue;
     }
     // "khám thai đủ 4 lần [85%]": how often is part of the name
-    if (figure.unit.kind === 'times' && lead.senses.length === 0 && items[i - 1]?.t === 'word') continue;
+    if (figure.unit.text === 'lần' && lead.senses.length === 0 && items[i - 1]?.t === 'word') continue;
     if (isPerUnit(items, i, lead) || isInsideName(items, i) || isScale(items, i)) continue;
     if (countsInName(items, i, lead) || isSizeInTitle(items, i, lead)) continue;
+    if (isSizeClass(items, i, lead) || isDistance(items, i)) continue;
     const tail = readTail(items, i + 1);
+    if (tail.base === undefined && isChange(lead)) Object.assign(tail, baseAfterShare(items, i + 1));
     const region = readRegion(items, cursor, lead.from, lead.colon);
-    const site: Site = { ...walk, at: i, figure, lead, tail, region };
+    const site = siteOf(walk, i, figure, lead, tail, region);
     cursor = Math.max(readOne(site), i + 1);
     if (tail.base !== undefined && figure.unit.kind === 'percent' && !isChange(lead))
       walk.shared.share = tail.base;
     if (isChange(lead)) walk.shared.changedOn = tail.base ?? null;
-    if (tail.base !== undefined) walk.shared.lastBase = { base: tail.base, to: tail.to };
+    if (tail.base !== undefined && tail.to > i + 1) walk.shared.lastBase = { base: tail.base, to: tail.to };
   }
 }
 

@@ -1,4 +1,5 @@
 // A figure with a name before it: what the name lacks is taken from after the figure.
+import { beforePredicate, lastDeeds } from './agents.ts';
 import { readWhole } from './attach.ts';
 import type { Role } from './classify.ts';
 import { startsWithHead, wordCount } from './conjunct.ts';
@@ -20,6 +21,10 @@ import { lowerFirst, topicOf } from './subject.ts';
 export function readNamed(site: Site, role: Role): number {
   const { figure, lead, tail, region, items, text } = site;
   const { kind } = figure.unit;
+  const isObject = lead.senses.length === 0 ? !lead.colon && !lead.paren : lead.verbs[0] === 'được';
+  if (isObject && kind !== 'percent' && kind !== 'money') region.name = lastDeeds(region.name);
+  const isAdded = items[lead.from - 1]?.key === 'với';
+  if (isAdded || (!isObject && kind !== 'count')) region.name = beforePredicate(region.name);
   let name = nameText(text, region.name);
   let to = tail.to;
   let object = '';
@@ -37,7 +42,10 @@ export function readNamed(site: Site, role: Role): number {
     const isDone = lead.verbs.length === 1 && /^(?:được|cho được|thêm)$/.test(lead.verbs[0] ?? '');
     const verbOnly = isDone && (region.name.length <= 2 || endsWithDeed(region.name));
     // "Thi học sinh giỏi có 58 em đạt giải": "em" only counts the pupils named before
-    const counts = /^(?:em|cháu)$/.test(figure.unit.text) && region.name.length > 2;
+    const counts =
+      /^(?:em|cháu|chiếc|cái)$/.test(figure.unit.text) &&
+      region.name.length > 2 &&
+      !isLocality(text, region.name);
     // "hộ cận nghèo còn 41 hộ": the unit repeats the noun that the name begins with
     const repeats = name.toLowerCase().replace(/^các /u, '').startsWith(`${figure.unit.text} `);
     const exists =
@@ -110,12 +118,14 @@ export function readNamed(site: Site, role: Role): number {
     name = `đóng góp của ${lowerFirst(name)} ${purpose === null ? '' : nameText(text, purpose.items)}`.trim();
     to = Math.max(to, purpose?.to ?? to);
   }
+  if (kind === 'count' && lead.verbs.at(-1) === 'đóng góp') name = `đóng góp ${countedNoun(figure)}`;
   name = withRest(site, name);
-  const first = site.shared.first;
+  const first =
+    site.out.slice(-4).findLast((d) => d.sentence === site.index && d.unit === 'vụ') ?? site.shared.first;
   if (/^gây thiệt hại$/iu.test(name)) {
     const cause = topicOf(site);
     if (cause !== '') name = `thiệt hại do ${cause}`;
-  } else if (first !== null && /^(?:làm|bị|khiến|gây)\s/u.test(name) && region.name.length <= 3)
+  } else if (first !== null && HARM.test(name) && region.name.length <= 3)
     name = `${first.indicator.replace(/^vụ (?=tai nạn|cháy|nổ)/u, '')} ${name}`;
   // "lập biên bản 40 trường hợp vi phạm, xử phạt 90 triệu đồng"
   const { open: fined } = site.shared;
@@ -132,6 +142,9 @@ export function readNamed(site: Site, role: Role): number {
   if (object !== '' && site.shared.open !== null) site.shared.open.object = object;
   return to;
 }
+
+/** What an accident or a storm does; "làm mới 3 km đường" is a deed of its own. */
+const HARM = /^(?:làm(?! (?:mới|được|thêm|đường|nhà|cầu|thủy lợi|giao thông|việc|rõ))|bị|khiến|gây)\s/u;
 
 /** "Sốt xuất huyết: 900 ca [mắc], giảm 5%": where the words end that only describe what was counted. */
 function attributeEnd(items: readonly Item[], from: number): number {
@@ -269,4 +282,4 @@ const isDeed = ({ name }: Region, lead: Lead): boolean =>
 const isVerbName = (region: Region, lead: Lead): boolean =>
   !isQuantity(region) &&
   (lead.senses.length === 0 || /^(?:được|thêm)$/.test(lead.verbs[0] ?? '')) &&
-  region.name.length <= 8;
+  (region.name.length <= 8 || endsWithDeed(region.name));

@@ -1,7 +1,7 @@
 // Figures without a name before them: they belong to the measure before, are named by what follows, or repeat an earlier name.
 
 import { attach, namesRespect } from './attach.ts';
-import type { Role } from './classify.ts';
+import { figureValue, type Role } from './classify.ts';
 import { isPlanBase } from './comparison.ts';
 import { startsWithHead } from './conjunct.ts';
 import { create } from './create.ts';
@@ -12,7 +12,7 @@ import { countName, sharedShare } from './named.ts';
 import { nameAfter, nameText } from './names.ts';
 import { readPlan } from './plan-figure.ts';
 import { withSharedEnding } from './shared-ending.ts';
-import { countedNoun, type Site } from './site.ts';
+import { countedNoun, type Site, withoutScale } from './site.ts';
 import { endOf, startOf } from './spans.ts';
 import { headingOf, lowerFirst } from './subject.ts';
 
@@ -46,6 +46,8 @@ export function readNameless(site: Site, role: Role): number {
     });
     return after.to;
   }
+  const unstated = unstatedAmount(site, role);
+  if (unstated !== null) return unstated;
   const times = [...region.times, ...lead.times].filter((t) => t.kind !== 'day' && t.aside !== true);
   const same = open !== null && open.sentence === site.index;
   if (
@@ -116,7 +118,12 @@ export function readNameless(site: Site, role: Role): number {
       lead.senses[0] !== 'level';
     // "kết nạp 90 hội viên, nâng tổng số lên 2.400 hội viên"
     if (own !== '' && lead.verbs.includes('nâng tổng số')) {
-      create(site, role, `tổng số ${own} ${afterText}`.trim(), { after: after.to, inherited: false });
+      // "thêm 2 xã đạt chuẩn, nâng tổng số lên 12 xã" counts the same kind
+      const isSame = same && afterText === '' && open.after && open.indicator.startsWith(`${own} `);
+      create(site, role, `tổng số ${isSame ? open.indicator : `${own} ${afterText}`}`.trim(), {
+        after: after.to,
+        inherited: false,
+      });
       return after.to;
     }
     const total = isCumulative(region) || lead.verbs.includes('nâng tổng số');
@@ -147,12 +154,30 @@ export function readNameless(site: Site, role: Role): number {
       if (own === '' && shared.open !== null) shared.open.object = afterText;
       return after.to;
     }
+    // "toàn tỉnh đã thu được 3.100 tỷ đồng tiền thuế"
+    if (kind === 'money' && afterText !== '' && lead.verbs[0] === 'thu được') {
+      create(site, role, `thu ${afterText}`, { after: after.to, inherited: false, valueFirst: true });
+      return after.to;
+    }
     if (kind === 'money' && afterText !== '' && lead.senses.length === 0 && times.length === 0) {
       create(site, role, afterText, { after: after.to, inherited: false, valueFirst: true });
       return after.to;
     }
   }
   return inheritName(site, role, own);
+}
+
+/** "900 doanh nghiệp mới, tăng 12% về số lượng và 25% về vốn": the growth of an amount that the sentence does not state. */
+function unstatedAmount(site: Site, role: Role): number | null {
+  const { items, tail, out, index, text } = site;
+  const { open } = site.shared;
+  if (role.role !== 'growth' || items[tail.to]?.key !== 'về' || open?.sentence !== index) return null;
+  const after = nameAfter(items, tail.to + 1);
+  const amount = nameText(text, after.items);
+  if (!/^(?:số )?vốn|^(?:giá trị|trị giá|kim ngạch)/u.test(amount)) return null;
+  if (out.slice(-3).some((d) => d.sentence === index && /đồng|USD|t[ỷỉ]$/u.test(d.unit ?? ''))) return null;
+  create(site, role, `${amount} ${lowerFirst(open.indicator)}`, { after: after.to, inherited: true });
+  return after.to;
 }
 
 /** "Hạ tầng cáp quang: 97% thôn có kết nối": a noun phrase before the colon says what the share is about. */
@@ -171,22 +196,24 @@ function plannedDeed({ tail, lead }: Site): string | null {
   return deed.exec(tail.base.text)?.[1] ?? null;
 }
 
-/** "245 nghìn lượt" and "1,4 triệu lượt" count the same. */
-const withoutScale = (unit: string | undefined): string | undefined =>
-  unit?.replace(/^(?:trăm|nghìn|ngàn|vạn|triệu|tỷ|tỉ) (?=\S)/u, '');
-
 /** "tiêm phòng 1.200 liều, lũy kế 9.500 liều": the same measure since the beginning of the year. */
 const isCumulative = ({ name }: Site['region']): boolean =>
   /^(?:lũy kế|luỹ kế|cộng dồn)$/u.test(name.map((x) => x.key).join(' '));
 
 /** "trồng 400 ha ngô, 66 ha khoai lang": one verb for several things in one unit. */
-function sharedVerb({ shared, figure, index, lead, items, at }: Site, object: string): string | null {
+function sharedVerb({ shared, figure, index, lead, items }: Site, object: string): string | null {
   const { open } = shared;
   // "kiểm tra 200 cơ sở, có 190 cơ sở đạt yêu cầu": the second count has a verb of its own
   if (open?.object === undefined || open.sentence !== index || lead.senses.length > 0) return null;
   // "mở 3 lớp cho 90 học viên": whom it was for
-  if (items[at - 1]?.key === 'cho') return null;
-  if (open.unit !== figure.unit.text && !isCountedWith(open.unit, figure.unit, object)) return null;
+  if (/^(?:cho|\/|:|gồm)$/.test(items[lead.from - 1]?.key ?? '')) return null;
+  // "đang thi công 10 dự án, 3 dự án chưa khởi công"
+  if (/ (?:chưa|đã|đang) /u.test(object)) return null;
+  // "tặng 500 suất quà và 35 tấn gạo"
+  const isGoods =
+    figure.unit.kind === 'physical' && !/(?:^| )(?:được|bị|đạt|có|đã|đang)(?: |$)/u.test(object);
+  if (open.unit !== figure.unit.text && !isGoods && !isCountedWith(open.unit, figure.unit, object))
+    return null;
   const verb = open.indicator.endsWith(open.object) ? open.indicator.slice(0, -open.object.length) : '';
   return verb.trim() === '' ? null : `${verb}${object}`;
 }
@@ -235,11 +262,16 @@ function inheritName(site: Site, role: Role, own: string): number {
       return tail.to;
     }
   }
+  // "Đối với cây chè, toàn huyện hiện có 2.500 ha"
+  if (region.place && !same && figure.unit.text === 'ha' && /có$/.test(lead.verbs[0] ?? '')) {
+    create(site, role, 'diện tích', { after: tail.to, inherited: false });
+    return tail.to;
+  }
   const spoken = lead.verbs.find((v) => v.startsWith('tăng trưởng'));
   const name = source?.indicator.replace(OWNER, '');
   // "Bán lẻ chiếm 68%, đạt 900 tỷ đồng": the amount itself is no share
   const base =
-    (figure.unit.kind === 'percent' ? name : name?.replace(/^tỷ trọng /u, '')) ?? spoken ?? shared.topic;
+    (figure.unit.kind === 'percent' ? name : name?.replace(/^t[ỷỉ] trọng /u, '')) ?? spoken ?? shared.topic;
   if (base === null || base === undefined) return tail.to;
   if (source === null && spoken === undefined && role.role !== 'growth' && lead.senses.length === 0)
     return tail.to;
@@ -247,6 +279,18 @@ function inheritName(site: Site, role: Role, own: string): number {
   const subject = region.averageOnly && !same ? sentenceSubject(items) : [];
   if (startsWithHead(subject)) {
     create(site, role, `${nameText(text, subject)} bình quân`, { after: tail.to, inherited: false });
+    return tail.to;
+  }
+  // "giải ngân 390 tỷ đồng, đạt 75%; ước đến hết năm đạt 98%": a later share of the same plan
+  const share = source?.relations.find((r) => r.type.startsWith('pct_of_') && r.type !== 'pct_of_other');
+  if (
+    share !== undefined &&
+    role.role === 'level' &&
+    figure.unit.kind === 'percent' &&
+    !source?.unit?.startsWith('%')
+  ) {
+    const relation = { type: share.type, ...figureValue(figure, false) };
+    create(site, { role: 'relation', relation }, base, { after: tail.to, inherited: true });
     return tail.to;
   }
   const average = region.averageOnly ? wordsOf(text, region.name) : lead.annual ? lead.averageText : '';

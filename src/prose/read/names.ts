@@ -3,6 +3,7 @@ import type { Item } from './items.ts';
 import { DEEDS } from './lexicon/actors.ts';
 import { CLAUSE_WORDS, HEADS, SIZES } from './lexicon/words.ts';
 import { matchItems } from './match-items.ts';
+import { readTail } from './tail.ts';
 
 /** "dung tích các hồ đến ngày 10/3": words that only led to the time go with it. */
 const BEFORE_TIME = /(?: (?:tính|đến|hết|ngày|nhân|dịp|trong|vào|từ|của|năm|tháng))+$/u;
@@ -28,13 +29,28 @@ export function nameText(text: string, items: readonly Item[]): string {
     .trim();
 }
 
+const WHEN =
+  /(?: (?:tính|l(?:ũy|uỹ) kế|cộng dồn|từ đầu năm|đến(?: hết| giữa| cuối| đầu| thời điểm(?: này| hiện tại)?)?(?: nay)?|trong (?:tháng|quý|kỳ)|cả năm|vừa qua))+$/u;
+
+/** "thu ngân sách từ đầu năm đến nay", "là trả nợ": when it was counted and the verb before it are no part of a name. */
+export function trimName(name: string): string {
+  const when = WHEN.exec(name);
+  // "máy tính", "khách đến"
+  const isTime = when !== null && !/^ (?:tính|đến)$/u.test(when[0]);
+  return (isTime ? name.slice(0, when.index) : name).replace(
+    /^(?:còn lại )?là |(?<= (?:của|toàn) (?:tỉnh|huyện|xã)) mới$| cho$/gu,
+    '',
+  );
+}
+
 const STOP_AFTER = new Set([',', ';', '.', ':', '(', ')', '…', '!', '?']);
 
 /** The noun phrase that follows a figure: "97% người dân tham gia BHYT", "bổ sung 1.436 tỷ đồng cho các dự án". It ends at a
  *  mark, and before the small words that lead to the next figure. */
 export function nameAfter(items: readonly Item[], from: number): { items: Item[]; to: number } {
   const first = items[from];
-  if (first?.key === '/') return { items: [], to: from };
+  if (first?.key === '/' || first?.key.startsWith('với ') || opensRelation(items, from))
+    return { items: [], to: from };
   if (
     first?.t === 'lex' &&
     (first.lex.cls === 'link' || first.lex.cls === 'part' || first.lex.cls === 'versus')
@@ -49,7 +65,8 @@ export function nameAfter(items: readonly Item[], from: number): { items: Item[]
     const item = items[to];
     if (item === undefined) break;
     if (item.t === 'list') break;
-    if ((to > from || item.key === 'nhằm') && opensAdjunct(items, to)) adjunct ??= to;
+    if ((to > from || item.key !== 'để') && (opensAdjunct(items, to) || opensDeed(items, from, to)))
+      adjunct ??= to;
     // "tặng 300 suất quà trị giá …": the value of the things is a measure of its own
     if (item.key === 'trị' && items[to + 1]?.key === 'giá' && leadsToFigure(items, to + 2)) break;
     if (item.t === 'mark' && STOP_AFTER.has(item.key)) {
@@ -76,7 +93,7 @@ export function nameAfter(items: readonly Item[], from: number): { items: Item[]
     if (item.t === 'lex' && to > from) {
       const { cls } = item.lex;
       const joins =
-        cls === 'link' || item.key === 'với mức' || cls === 'part' || cls === 'cut' || cls === 'versus';
+        cls === 'link' || item.key.startsWith('với ') || cls === 'part' || cls === 'cut' || cls === 'versus';
       const verb =
         cls === 'verb' &&
         ['rise', 'fall', 'exceed', 'equal', 'share', 'left', 'times'].includes(item.lex.sense);
@@ -91,9 +108,30 @@ export function nameAfter(items: readonly Item[], from: number): { items: Item[]
   return { items: trimAfter(items.slice(from, adjunct ?? to)), to };
 }
 
-/** "7.100 ha đất [để sản xuất lớn]": a purpose is no part of a name. */
+/** "7.100 ha đất [để sản xuất lớn]": a purpose or an occasion is no part of a name. */
 const opensAdjunct = (items: readonly Item[], at: number): boolean =>
-  /^(?:để|nhằm)$/.test(items[at]?.key ?? '') && items[at - 1]?.key !== 'triệt';
+  (/^(?:để|nhằm)$/.test(items[at]?.key ?? '') && items[at - 1]?.key !== 'triệt') ||
+  ADJUNCT.test(`${items[at]?.key} ${items[at + 1]?.key}`);
+const ADJUNCT = /^(?:nằm trong|trong (?:đợt|dịp)|chủ yếu|tập trung (?:ở|tại|vào)|điều đó)/;
+
+/** "30.000 lượt [tăng 49% so với cùng kỳ]", "744 hộ [= 90%]": a comparison follows without a comma. */
+function opensRelation(items: readonly Item[], from: number): boolean {
+  const first = items[from];
+  if (first?.t !== 'lex' || first.lex.cls !== 'verb') return false;
+  let at = from;
+  while (items[at]?.t === 'lex') at++;
+  const next = items[at];
+  if (next?.t !== 'figure' || next.figure.unit.text === 'tiêu chí') return false;
+  return (
+    /^(?:bằng|chiếm|đạt tỷ lệ|chiếm tỷ lệ)$/.test(first.key) || readTail(items, at + 1).base !== undefined
+  );
+}
+
+/** "hiến 900 m2 đất [và tháo dỡ tường rào]": another deed; but "rác được thu gom và xử lý" is one property. */
+const opensDeed = (items: readonly Item[], from: number, at: number): boolean =>
+  items[at]?.key === 'và' &&
+  matchItems(DEEDS, items, at + 1) > 0 &&
+  items.slice(from, at).every((x, i, xs) => x.t === 'word' && matchItems(DEEDS, xs, i) === 0);
 
 /** Only small words stand between here and the next figure. */
 function leadsToFigure(items: readonly Item[], from: number): boolean {
@@ -103,8 +141,13 @@ function leadsToFigure(items: readonly Item[], from: number): boolean {
 }
 
 /** "lớp chuyên đề [thu hút 900 người]", "nhà ở xã hội [quy mô 200 căn]": the words before a figure that are its own. */
-function startOfNext(items: readonly Item[], from: number, figure: number): number {
+function startOfNext(items: readonly Item[], from: number, next: number): number {
+  const hedge = items[next - 1];
+  const figure = next > from + 1 && hedge?.t === 'lex' && hedge.lex.cls === 'hedge' ? next - 1 : next;
   for (let i = Math.max(from + 1, figure - 3); i < figure; i++) {
+    // "vụ tai nạn [làm chết 5 người]"
+    if (items[i]?.key === 'làm' && (i + 1 === figure || /^(?:chết|bị)$/.test(items[i + 1]?.key ?? '')))
+      return i;
     if (matchItems(DEEDS, items, i) === figure - i || matchItems(SIZES, items, i) === figure - i) return i;
   }
   return figure;
@@ -122,13 +165,18 @@ function continuesList(items: readonly Item[], from: number, comma: number): boo
   if (next?.t !== 'word' || !/^\p{Ll}/u.test(next.text) || CLAUSE_WORDS.has(next.key)) return false;
   if (next.key === 'chủ' && items[comma + 2]?.key === 'yếu') return false;
   if (matchItems(HEADS, items, comma + 1) > 0 || matchItems(DEEDS, items, comma + 1) > 0) return false;
+  // "lớp chuyển giao khoa học, kỹ thuật cho 900 người"
+  if (items[comma + 3]?.key === 'cho' && isNoun(items[comma + 2]) && leadsToFigure(items, comma + 4))
+    return true;
   if (hasOwnFigure(items, comma + 1)) return false;
   for (let i = comma + 1; i < comma + 7; i++) {
     const item = items[i];
     if (item === undefined) return false;
     // "cán bộ, công chức sử dụng chữ ký số"
     if (i > comma + 1 && /^(?:sử|dùng|tham|biết|chấp)$/.test(item.key)) return true;
-    if (item.t === 'mark') return /^[,;.)]$/.test(item.key) && i <= comma + 5;
+    if (item.t === 'mark') return /^[,;.()]$/.test(item.key) && i <= comma + 5;
+    // "giống ngô, lúa và 390 tấn than", "hộ nghèo, gia đình chính sách với kinh phí"
+    if (item.key === 'với' || (item.key === 'và' && leadsToFigure(items, i + 1))) return i <= comma + 5;
     if (item.t === 'figure') return false;
     if (item.t === 'lex' && item.lex.cls !== 'fixed') return ['verb', 'adverb'].includes(item.lex.cls);
     if (item.t === 'lex') return true;
@@ -160,7 +208,7 @@ function trimAfter(items: Item[]): Item[] {
   if (items.length === 1 && items[0]?.key === 'nhất') return items;
   let end = items.length;
   for (const x of items.toReversed()) {
-    if (x.t === 'time' || x.t === 'mark' || /^(?:cho|của|trong)$/.test(x.key)) end--;
+    if (x.t === 'time' || x.t === 'mark' || /^(?:cho|của|trong|tại|để)$/.test(x.key)) end--;
     else if (x.t === 'lex' && ['link', 'adverb', 'estimate', 'aim', 'from', 'hedge'].includes(x.lex.cls))
       end--;
     else break;

@@ -15,6 +15,15 @@ const SPACED_THOUSANDS =
   /(?<![\d.,/])\d{1,3}(?:[\u00A0\u2009\u202F]\d{3})+(?!\d)|(?<=(?<!\p{L})(?:đạt|là|khoảng|hơn|trên|gần) )\d{1,3}(?: \d{3})+(?=(?:,\d+)? (?:nghìn|triệu|tỷ|tỉ|đồng|tấn|ha|người|hộ|lượt)(?!\p{L}))/gu;
 /** "0,3%o": keyboards have no sign for per mille. */
 const TYPED_PER_MILLE = /%[o0](?![\p{L}\d]|[.,]\d)/gu;
+/** Signs that look like others: Word's PDF export writes "ƣ" for "ư", and some keyboards the Icelandic "Ð" for "Đ". */
+const MEANT: Record<string, string> = {
+  '\u2044': '/',
+  '\u2215': '/',
+  '\u01A3': 'ư',
+  '\u01A2': 'Ư',
+  '\u00D0': 'Đ',
+};
+const LOOK_ALIKE = /[\u2044\u2215\u01A2\u01A3\u00D0]/g;
 const NEEDS_MAP = /[\u0300-\u036F\u00AD\u200B-\u200D\u2060\uFEFF]/;
 const INVISIBLE = /[\u00AD\u200B-\u200D\u2060\uFEFF]/;
 const COMBINING = /[\u0300-\u036F]/;
@@ -34,7 +43,7 @@ const simplify = (text: string): string =>
         .replace(DASHES, '-')
         .replace(TYPED_PER_MILLE, '‰ ')
         .replace(SPACES, ' ')
-        .replace(/\u2044|\u2215/g, '/'),
+        .replace(LOOK_ALIKE, (sign) => MEANT[sign] ?? sign),
     ),
   );
 

@@ -3,10 +3,11 @@
 import { attachRelation } from './attach.ts';
 import { noteBasis } from './basis.ts';
 import { classify, figureValue, governingSense, type Role } from './classify.ts';
-import { fillGrowth, followsComparedRate, readComparedValue } from './compared-value.ts';
+import { fillGrowth, followsComparedRate, followsEarlierTime, readComparedValue } from './compared-value.ts';
 import { type Base, growthOn, isPlanBase, settleBase } from './comparison.ts';
 import { startsWithHead } from './conjunct.ts';
 import { create } from './create.ts';
+import { readEarlierChange, readWholeCount } from './earlier-counts.ts';
 import { nameOfGrade } from './grades.ts';
 import { isLocality } from './is-locality.ts';
 import type { Item } from './items.ts';
@@ -31,6 +32,8 @@ export function readOne(site: Site): number {
   const { figure, lead, tail, region, shared } = site;
   updateHeads(site);
   takeVerb(site);
+  const earlier = readEarlierChange(site) ?? readWholeCount(site);
+  if (earlier !== null) return earlier;
   const plain = lead.senses.length === 0 || (lead.verbs.length === 1 && lead.verbs[0] === 'là');
   if (region.against !== undefined && plain && !lead.paren) {
     lead.senses = [region.below === true ? 'short' : 'exceed'];
@@ -62,7 +65,8 @@ export function readOne(site: Site): number {
   // "18 vụ vi phạm …, bảo vệ rừng (giảm 3 vụ)": a change in parentheses refers to the words before them.
   const inner =
     lead.innerVerb && role.role !== 'level' && shared.open?.sentence === site.index && !region.plan;
-  if (region.name.length === 0 || region.place || region.against !== undefined || followsComparedRate(site)) {
+  const isCompared = region.against !== undefined || followsComparedRate(site) || followsEarlierTime(site);
+  if (region.name.length === 0 || region.place || isCompared) {
     const compared = readComparedValue(site, role);
     if (compared === 'plan') {
       delete tail.base;
@@ -72,7 +76,8 @@ export function readOne(site: Site): number {
   }
   if (addsToGrowth(site)) {
     const { open } = shared;
-    if (open !== null) attachRelation(site, open, { type: 'contribution_pp', ...figureValue(figure, false) });
+    const value = figureValue(figure, sense === 'fall');
+    if (open !== null) attachRelation(site, open, { type: 'contribution_pp', ...value });
     return tail.to;
   }
   const nameless =
@@ -164,6 +169,13 @@ function readLack(site: Site): number {
 
 /** "…, đạt mức cao nhất trong 9 năm, đóng góp 0,1 điểm %": a clause between a growth and what it adds is no name. */
 function addsToGrowth({ figure, lead, region, shared, index }: Site): boolean {
+  // "khai khoáng giảm 6%, làm giảm 0,9 điểm phần trăm"
+  if (
+    region.name.length === 1 &&
+    region.name[0]?.key === 'làm' &&
+    /^(?:point|percent)$/.test(figure.unit.kind)
+  )
+    return shared.open?.sentence === index && /^(?:tăng|giảm)$/.test(lead.verbs[0] ?? '');
   if (figure.unit.kind !== 'point' || !lead.verbs.includes('đóng góp')) return false;
   const clause = region.name.some((x) => CLAUSE_WORDS.has(x.key) || (x.t === 'lex' && x.lex.cls === 'verb'));
   return clause && !region.semicolon && shared.open?.sentence === index;
@@ -181,6 +193,14 @@ function afterOwnTime({ items, tail }: Site): number {
  */
 function growthInName(site: Site, role: Role): Role {
   const { inverted } = site.region;
+  // "Cơ cấu kinh tế: công nghiệp tăng lên 42%"
+  if (
+    role.role === 'growth' &&
+    site.shared.head !== null &&
+    site.lead.verbs[0] === 'tăng lên' &&
+    site.tail.base === undefined
+  )
+    return { role: 'level' };
   // "tăng thu ngân sách 5% so với dự toán": the verb before the name makes it a difference from the plan
   if (
     inverted !== null &&
@@ -212,17 +232,25 @@ function takeVerb({ region, lead }: Site): void {
 const AMOUNT =
   /^(?:tổng |số )?(?:thu|chi|thuế|phí|lệ phí|tiền|vốn|nguồn|giải ngân|doanh thu|kim ngạch|giá trị|sản lượng|diện tích)(?!\p{L})/iu;
 
+const REVENUE = /^(?:thuế|lệ phí|thu (?:từ|tiền|phí|thuế|nội địa))(?!\p{L})/iu;
+
 /** The plan that a bare percentage of a list belongs to, named by the list's heading or by its first item. */
-function listBaseOf({ region, shared, figure, lead, text }: Site, sense: VerbSense | null): Base | null {
+function listBaseOf(
+  { region, shared, figure, lead, text, index }: Site,
+  sense: VerbSense | null,
+): Base | null {
   if (figure.unit.kind !== 'percent' || !['level', 'equal', null].includes(sense)) return null;
   const name = nameText(text, region.name);
   if (name === '' || isRateName(name) || isGrowthName(name) || lead.paren) return null;
   if (shared.listBase !== null) return shared.listBase;
   const { open, share } = shared;
   const follows = open !== null && open.value === undefined && open.valueMin === undefined;
-  return follows && open.relations.length > 0 && AMOUNT.test(open.indicator) && AMOUNT.test(name)
-    ? share
-    : null;
+  if (follows && open.relations.length > 0 && AMOUNT.test(open.indicator) && AMOUNT.test(name)) return share;
+  // "Thu ngân sách bằng 22% dự toán. Thuế thu nhập đạt 25%, khu vực nhà nước đạt 20%"
+  const isRevenue =
+    (REVENUE.test(name) && index - (open?.sentence ?? 0) <= 1) ||
+    (follows && open.sentence === index && /^khu vực /iu.test(name));
+  return isRevenue && sense !== null && share !== null && isPlanBase(share) ? share : null;
 }
 
 const MEASURED = /^(?:tổng )?(sản lượng|diện tích|khối lượng|doanh thu|kim ngạch)(?!\p{L})/iu;

@@ -3,6 +3,8 @@
 import { ROUND, type Unit } from './figures.ts';
 import type { Item } from './items.ts';
 import type { Lead } from './lead.ts';
+import { UNITS } from './lexicon/units.ts';
+import { matchItems } from './match-items.ts';
 import { readTail } from './tail.ts';
 
 /** "10 bác sĩ và 30 giường bệnh/1 vạn dân": the denominator that the next figure lends to this one. */
@@ -80,6 +82,43 @@ export function isSizeInTitle(items: readonly Item[], at: number, lead: Lead): b
   return isTitle && items[colon]?.key === ':' && items[colon + 1]?.t === 'figure';
 }
 
+const MOST_IN_CLASS = 8;
+
+/**
+ * "xe dưới 9 chỗ ngồi đạt 260 chiếc", "tàu dài từ 24 m trở lên có 174 chiếc", "diện tích đạt 100 triệu đồng/ha đạt 35 ha":
+ * a threshold that defines what the next figure of the clause measures.
+ */
+export function isSizeClass(items: readonly Item[], at: number, lead: Lead): boolean {
+  const item = items[at];
+  if (item?.t !== 'figure' || lead.colon || lead.paren || items[lead.from - 1]?.t === 'mark') return false;
+  const { kind, text } = item.figure.unit;
+  const isBound = items[at - 1]?.key === 'dưới' || /^trở (?:lên|xuống)$/.test(items[at + 1]?.key ?? '');
+  const isYield = kind === 'money' && text.endsWith('/ha');
+  if (lead.from === 0 || !(isBound || isYield)) return false;
+  const near = items.slice(at + 1, at + 1 + MOST_IN_CLASS);
+  const to = near.findIndex((x) => x.t === 'figure' || x.t === 'mark');
+  const next = near[to];
+  if (next?.t !== 'figure' || next.figure.unit.kind === kind) return false;
+  const between = near.slice(0, to);
+  const verbs = between.filter(isVerb).map((x) => x.key);
+  if (
+    between.some((x) => x.t === 'lex' && x.lex.cls === 'link') ||
+    !/^(?:đạt|là|có|chiếm)$/.test(verbs.join(' '))
+  )
+    return false;
+  return next.figure.unit.kind !== 'percent' || readTail(items, at + 2 + to).base === undefined;
+}
+
+/** "cách trung tâm huyện 3 km": where a place lies. */
+export const isDistance = (items: readonly Item[], at: number): boolean => {
+  const item = items[at];
+  if (item?.t !== 'figure' || item.figure.unit.text !== 'km') return false;
+  const from = items.findLastIndex((x, i) => i < at && (x.t === 'mark' || x.t === 'figure')) + 1;
+  return items
+    .slice(from, at)
+    .some((x, i, xs) => x.key === 'cách' && !/^(?:khoảng|cải|phân)$/.test(xs[i - 1]?.key ?? ''));
+};
+
 /** "quy hoạch tỷ lệ 1/500": the scale of a map. */
 export const isScale = (items: readonly Item[], at: number): boolean => {
   const item = items[at];
@@ -97,6 +136,38 @@ export function listedUnit(items: readonly Item[], at: number): Unit | null {
   if (colon < 0 || colon > at - 2 || head < 0 || head > 3 || head > colon - 2 || noun?.t !== 'word')
     return null;
   return { text: noun.key, kind: 'count', length: 0, scaled: false, perYear: false };
+}
+
+/** "số dự án còn hiệu lực là 156", "nâng tổng số HTX lên 48": the name gives the unit of a bare number. */
+export function namedUnit(items: readonly Item[], at: number): Unit | null {
+  const [verb, item, next] = [items[at - 1], items[at], items[at + 1]];
+  if (item?.t !== 'figure' || item.figure.unit.kind !== 'none' || item.figure.ratio !== undefined)
+    return null;
+  if (!/^(?:là|đạt|lên|còn|:)$/.test(verb?.key ?? '') || (next !== undefined && next.t !== 'mark'))
+    return null;
+  const from = items.findLastIndex((x, i) => i < at - 1 && (x.t === 'figure' || /^[;:(]$/.test(x.key))) + 1;
+  const head = items.findIndex((x, i) => i >= from && i < at && /^(?:nâng tổng )?số$/.test(x.key));
+  const length = head < 0 ? 0 : matchItems(UNITS, items, head + 1);
+  if (length === 0) return null;
+  const text = items
+    .slice(head + 1, head + 1 + length)
+    .map((x) => (x.t === 'word' ? x.text : x.key))
+    .join(' ');
+  return { text, kind: 'count', length: 0, scaled: false, perYear: false };
+}
+
+/** "52.000 con (trâu 8.000, bò 14.000)": the parts of a count in parentheses leave its unit out. */
+export function partUnit(items: readonly Item[], at: number): Unit | null {
+  const item = items[at];
+  if (item?.t !== 'figure' || item.figure.unit.kind !== 'none' || items[at - 1]?.t !== 'word') return null;
+  if (!/^[,;)]$/.test(items[at + 1]?.key ?? '')) return null;
+  const from = items.findLastIndex((x, i) => i < at && /^[()]$/.test(x.key));
+  const to = items.findIndex((x, i) => i > at && x.key === ')');
+  const whole = items.slice(0, Math.max(0, from)).findLast((x) => x.t === 'figure');
+  if (items[from]?.key !== '(' || whole?.t !== 'figure' || whole.figure.unit.kind !== 'count') return null;
+  const parts = items.slice(from, to).flatMap((x) => (x.t === 'figure' ? [Number(x.figure.value)] : []));
+  const addsUp = parts.length > 1 && parts.reduce((sum, part) => sum + part) === Number(whole.figure.value);
+  return addsUp ? whole.figure.unit : null;
 }
 
 const isVerb = (item: Item | undefined): boolean => item?.t === 'lex' && item.lex.cls === 'verb';

@@ -55,7 +55,10 @@ function aimedAt(site: Site): { name: string; to: number } | null {
 
 /** "Kế hoạch vốn xã quản lý là 9 tỷ đồng": an amount at the start of its sentence, with more than the word for a plan. */
 const isPlanAlone = ({ shared, figure, region, lead, index }: Site): boolean =>
-  figure.unit.kind === 'money' && !lead.paren && region.name.length > 2 && shared.open?.sentence !== index;
+  figure.unit.kind === 'money' &&
+  !lead.paren &&
+  (region.name.length > 2 || region.name[0]?.key === 'kế hoạch vốn') &&
+  shared.open?.sentence !== index;
 
 /** "(Nghị quyết tăng 6,5%)", "kế hoạch đề ra (9 - 9,5%)": a plan of the measure before it. */
 export function readPlan(site: Site, role: Role): number {

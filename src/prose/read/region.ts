@@ -65,6 +65,8 @@ export function readRegion(items: readonly Item[], from: number, to: number, isT
     averageOnly: false,
     semicolon: false,
   };
+  // most figures of a report are relations, with at most a comma before their verb
+  if (to <= from || (to === from + 1 && items[from]?.key === ',')) return region;
   let slice = items.slice(from, to);
   slice = innermost(slice, region);
   slice = afterColon(slice, region);
@@ -148,7 +150,7 @@ function insideParens(slice: readonly Item[], at: number): boolean {
 }
 
 /** "Thu ngân sách (không tính tiền sử dụng đất)": what is left out belongs to the name. */
-const EXCEPT = /^(?:không (?:tính|kể|bao gồm)|chưa (?:tính|kể))/;
+const EXCEPT = /^(?:không (?:tính|kể|bao gồm)|chưa (?:tính|kể)|trừ )/;
 
 /** Drops "(theo chuẩn giai đoạn 2021-2025)" and the like; keeps "(GRDP)", "(trừ dầu khí)", price bases. */
 function dropAsides(slice: Item[]): Item[] {
@@ -180,10 +182,17 @@ function dropAsides(slice: Item[]): Item[] {
   return out;
 }
 
+const PRICES = /^(?:tính )?theo giá (?:so sánh|cố định|hiện hành)$/;
+const namesPrices = (xs: readonly Item[]): boolean =>
+  (xs[0]?.key === 'tính' || xs[0]?.key === 'theo') && PRICES.test(xs.map((x) => x.key).join(' '));
+
 function finish(conjunct: Item[], region: Region): void {
   if (comparesWith(conjunct, region)) return;
   let xs = stripFront(conjunct);
   xs = dropAssignment(dropBase(xs, region));
+  // "bình quân mỗi năm huyện [giảm 3% hộ nghèo]"
+  if (xs[0]?.t === 'lex' && xs[0].lex.cls === 'average' && xs[0].lex.annual && isPlace(xs.slice(1)))
+    xs = xs.slice(1);
   if (isPlace(xs)) {
     region.place = true;
     region.temporal = /năm|nay|chung|nhiệm kỳ|lũy kế/.test(xs.map((x) => x.key).join(' '));
@@ -196,6 +205,7 @@ function finish(conjunct: Item[], region: Region): void {
   }
   // "nâng tỷ lệ dùng nước sạch lên [95%]"
   if (/^(?:nâng|kéo)$/.test(xs[0]?.key ?? '') && startsWithHead(xs.slice(1))) xs = xs.slice(1);
+  if (xs[0]?.key === 'chỉ tiêu' && PLANNED_WORK.test(`${xs[1]?.key} ${xs[2]?.key}`)) xs = xs.slice(1);
   const first = xs[0];
   if (
     first?.t === 'lex' &&
@@ -224,6 +234,8 @@ function finish(conjunct: Item[], region: Region): void {
   if (xs.length > 0 && xs.every((x) => /^(?:đến|hết|ngày|tính|cuối|giữa|hạn)$/.test(x.key))) xs = [];
   // "30 ha, bằng cùng kỳ, [đạt 100% KH]": a comparison names nothing
   if (xs.every((x) => x.t === 'lex' && (x.lex.cls === 'prior' || x.lex.cls === 'versus'))) xs = [];
+  // "Tính theo giá so sánh [đạt 197 tỷ đồng]": the measure before it at other prices
+  if (namesPrices(xs)) xs = [];
   const average = xs.some((x) => x.t === 'lex' && x.lex.cls === 'average');
   if (
     average &&
@@ -306,7 +318,8 @@ function dropBase(xs: Item[], region: Region): Item[] {
   const second = xs[base.to]?.t === 'lex' ? readBase(xs, base.to + 1, true) : null;
   if ((second ?? base).to < xs.length) return xs;
   // "tỷ lệ nợ xấu so với tổng dư nợ [là 2%]": what a rate is taken of belongs to its name
-  if (second === null && base.base.kind === 'other' && xs[0]?.key === 'tỷ' && xs[1]?.key === 'lệ') return xs;
+  const isRate = second === null && xs[0]?.key === 'tỷ' && xs[1]?.key === 'lệ';
+  if (isRate && (base.base.kind === 'other' || xs[2]?.key === 'nợ')) return xs;
   region.base = base.base;
   if (second !== null) region.secondBase = second.base;
   return xs.slice(0, at);
@@ -337,6 +350,8 @@ function dropPlace(xs: Item[]): Item[] {
   return length > 0 && length < xs.length && words.length > 1 && !proper ? stripFront(xs.slice(length)) : xs;
 }
 
+const PLANNED_WORK = /^(?:khai thác|trồng|xây|làm|đào tạo|nuôi|thả|tạo|thành lập)(?: |$)/;
+
 /** "kế hoạch đề ra", "Nghị quyết", "mục tiêu đại hội là", "chỉ tiêu giao". */
 function isPlanName(xs: readonly Item[]): boolean {
   const words = xs.filter((x) => x.t !== 'time' && x.t !== 'mark');
@@ -348,6 +363,16 @@ function isPlanName(xs: readonly Item[]): boolean {
   const before = words.slice(0, at).filter((x) => x.t === 'word' && !CLAUSE_WORDS.has(x.key));
   // "Tổng kế hoạch vốn đầu tư công" is a sum of its own
   if (words.slice(at + 1).some((_, i) => startsWithHead(words.slice(at + 1 + i)))) return false;
+  // "chỉ tiêu khai thác [300.000 m3 gỗ]" names what is planned
+  if (
+    PLANNED_WORK.test(
+      words
+        .slice(at + 1, at + 3)
+        .map((x) => x.key)
+        .join(' '),
+    )
+  )
+    return false;
   // "mục tiêu Nghị quyết Đại hội Đảng bộ tỉnh lần thứ V": who set the plan may take many words
   const ofCongress = words.slice(at).some((x) => x.key === 'nghị quyết' || x.key === 'đại');
   return before.length <= 1 && words.length - at <= (ofCongress ? 14 : 6);

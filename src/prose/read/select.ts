@@ -5,7 +5,7 @@ import { wordKey } from './normalise.ts';
 import type { Draft } from './site.ts';
 
 const OFFICIAL =
-  /nghị quyết|chỉ tiêu|kế hoạch|ubnd|hđnd|ủy ban|uỷ ban|đảng|tỉnh ủy|huyện ủy|thành ủy|tỷ đồng|tỉ đồng|cùng kỳ|báo cáo|grdp|kinh tế|xã hội|năm 20\d\d|giai đoạn|tổng|ngành|dân số|tỷ lệ|toàn (?:tỉnh|huyện|xã)|doanh nghiệp|hộ nghèo|sản lượng|năng suất|%/giu;
+  /nghị quyết|chỉ tiêu|kế hoạch|ubnd|hđnd|ủy ban|uỷ ban|đảng|tỉnh ủy|huyện ủy|thành ủy|tỷ đồng|tỉ đồng|cùng kỳ|báo cáo|grdp|kinh tế|xã hội|năm 20\d\d|giai đoạn|tổng|ngành|dân số|tỷ lệ|toàn (?:tỉnh|huyện|xã)|doanh nghiệp|hộ nghèo|sản lượng|năng suất|nông thôn|hội viên|lao động|nhân dân|trên địa bàn|%/giu;
 const ENOUGH = 3;
 /** Text of this length is only one or two sentences. */
 const SHORT = 200;
@@ -49,15 +49,22 @@ function rounds(title: Draft, full: Draft): boolean {
 }
 
 /** A headline announces the content: its figure is the value or growth of a measure in the text. */
-function announces(text: string, title: Draft, figure: Draft): boolean {
+function announces(text: string, title: Draft, figure: Draft, isFirst: boolean): boolean {
   if (title.fromTable === true || figure.sentence === 0 || figure.kind === 'plan') return false;
   // "Tam An mới đạt 40% chỉ tiêu"
   if (title.value === undefined)
-    return title.valueMin === undefined && sameRelations(title, figure) && isHeadline(text, title);
+    return (
+      title.valueMin === undefined &&
+      title.relations.every((r) =>
+        figure.relations.some((q) => q.value === r.value && q.numerator === r.numerator),
+      ) &&
+      isHeadline(text, title)
+    );
   const size = title.value.replace('-', '');
-  if (size.replace(/\D/g, '').length < 3 || !isHeadline(text, title)) return false;
+  // a short figure recurs by chance, unless it is the first one of the text
+  if ((size.replace(/\D/g, '').length < 3 && !isFirst) || !isHeadline(text, title)) return false;
   const same = (value: string | undefined): boolean => value?.replace('-', '') === size;
-  if (same(figure.value) && money(figure.unit) === money(title.unit)) return true;
+  if (same(figure.value) && money(figure.unit).startsWith(money(title.unit))) return true;
   return title.unit === '%' && figure.relations.some((r) => r.unit === undefined && same(r.value));
 }
 
@@ -105,8 +112,10 @@ export function selectMeasures(text: string, drafts: readonly Draft[]): Draft[] 
       same[same.indexOf(twin)] = draft;
     }
   }
+  const first = kept.find((draft) => draft.sentence > 0);
   return kept.filter(
-    (draft) => draft.sentence > 0 || !kept.some((d) => rounds(draft, d) || announces(text, draft, d)),
+    (draft) =>
+      draft.sentence > 0 || !kept.some((d) => rounds(draft, d) || announces(text, draft, d, d === first)),
   );
 }
 

@@ -96,6 +96,7 @@ export function applyInSentence(
         FORECAST.test(between) ||
         (estimated &&
           !ONLY_SO_FAR.test(between) &&
+          !isWithin(ownPeriod, period !== null && between.includes(';') ? period : null) &&
           (isPart || ((estimates || draft.unit === unit) && draft.bare)));
       if (ownMode === 'plan') draft.kind = 'plan';
       else if (draft.kind === 'target' || ownMode === 'target') draft.kind = 'target';

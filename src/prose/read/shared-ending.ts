@@ -11,12 +11,34 @@ const PREDICATE =
 const countsOther = (next: Item | undefined, unit: string): boolean =>
   next?.t === 'figure' && next.figure.unit.text !== unit && !next.figure.unit.text.startsWith('lượt');
 
+const STATE = /^(?:đang|đã|do|thành lập mới|mới thành lập)$/;
+const MAX_LIST = 4;
+
+/** "356 doanh nghiệp, 32 hợp tác xã và hơn 4.300 hộ kinh doanh đang hoạt động": the predicate after a list of counts. */
+function endingOfList(items: readonly Item[], from: number): Item[] | null {
+  let at = from;
+  for (let n = 0; n < MAX_LIST && /^(?:,|và)$/.test(items[at]?.key ?? ''); n++) {
+    const hedge = items[at + 1];
+    at += hedge?.t === 'lex' && hedge.lex.cls === 'hedge' ? 2 : 1;
+    const count = items[at];
+    if (count?.t !== 'figure' || count.figure.unit.kind !== 'count') return null;
+    const ending = nameAfter(items, ++at).items;
+    if (ending.length > 0) return STATE.test(ending[0]?.key ?? '') ? ending : null;
+  }
+  return null;
+}
+
 /** What follows a count, with the ending it shares with the count after "và". */
 export function withSharedEnding(
   { items, text, figure }: Site,
   after: { items: Item[]; to: number },
 ): string {
   const own = nameText(text, after.items);
+  // "lượt khách đến tham quan, tắm biển": what visitors come for does not tell them apart
+  if (/khách$/u.test(figure.unit.text) && /^(?:(?:đến|tới|về) (?:tham|vui|du|nghỉ)|tham quan, )/u.test(own))
+    return '';
+  const last = after.items.length === 0 ? endingOfList(items, after.to) : null;
+  if (last !== null) return nameText(text, last);
   const next = items[after.to + 1];
   // "3 xã, 21 thôn được công nhận"
   const isJoint =
@@ -29,7 +51,7 @@ export function withSharedEnding(
   if (after.items.length > MAX_ATTRIBUTE || after.items.some((x) => PREDICATE.test(x.key))) return own;
   // "hộ nghèo và … hộ cận nghèo": the word that both kinds end with, else the verb
   const alike = ending.findIndex((x) => x.key === after.items.at(-1)?.key);
-  const from = alike >= 0 ? alike + 1 : ending.findIndex((x) => PREDICATE.test(x.key));
+  const from = alike > 0 ? alike + 1 : ending.findIndex((x) => PREDICATE.test(x.key));
   // "7 người chết và 4 người bị thương" share nothing
   return from <= 0 ? own : `${own} ${nameText(text, ending.slice(from))}`.trim();
 }

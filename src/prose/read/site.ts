@@ -134,3 +134,7 @@ export function insideParens(items: readonly Item[], at: number): boolean {
   }
   return false;
 }
+
+/** "245 nghìn lượt" and "1,4 triệu lượt" count the same. */
+export const withoutScale = (unit: string | undefined): string | undefined =>
+  unit?.replace(/^(?:trăm|nghìn|ngàn|vạn|triệu|tỷ|tỉ) (?=\S)/u, '');

@@ -5,20 +5,21 @@ import { isLocality } from './is-locality.ts';
 import { nameText } from './names.ts';
 import type { Site } from './site.ts';
 import { startOf } from './spans.ts';
+import { openingField } from './topic.ts';
 
 /** Nouns of measurement that are incomplete without their object. This is grammar, not a list of indicators. */
 const MEASURE =
-  'sản lượng|năng suất|diện tích|doanh thu|giá trị|trị giá|kim ngạch|số vốn|số tiền|kinh phí|thiệt hại|công suất|khối lượng|trọng lượng|chiều dài|giải ngân|thu hoạch|gieo trồng|gieo cấy|xuống giống|số thu|số chi|lượt khách|lượng khách|khách|lượt|lợi nhuận|quy mô|vốn đăng ký';
+  'sản lượng|năng suất|diện tích|doanh thu|giá trị|trị giá|kim ngạch|số vốn|số tiền|kinh phí|thiệt hại|công suất|khối lượng|trọng lượng|chiều dài|giải ngân|thu hoạch|gieo trồng|gieo cấy|xuống giống|số thu|số chi|lượt khách|lượng khách|khách|lượt|lợi nhuận|quy mô|vốn đăng ký|luân chuyển';
 export const BARE = new RegExp(
   `^(?<head>(?:tổng |ước )?(?:${MEASURE}|vốn)(?: (?:${MEASURE}))?)(?<rest>(?: (?:bình quân|trung bình|chung|cả năm|thực hiện|đăng ký|ước tính|cả vụ|toàn (?:tỉnh|huyện|xã)))*)$`,
   'iu',
 );
 const LEADING = new RegExp(
-  `^(?:(?:tỷ lệ|kế hoạch|tổng số|tổng|số|lượng|lượt|trồng|nuôi|đón và phục vụ|đón|phục vụ|thu hút|trao|tặng|${MEASURE}|từ|của|đến|về) )+(?:(?:bình quân|trung bình|chung)(?: |$))*`,
+  `^(?:(?:t[ỷỉ] lệ|kế hoạch|tổng số|tổng|số|lượng|lượt|trồng|nuôi|đón và phục vụ|đón|phục vụ|thu hút|trao|tặng|vận chuyển|vận tải|vốn(?= công trình| dự án)|${MEASURE}|từ|của|đến|về) )+(?:(?:bình quân|trung bình|chung)(?: |$))*`,
   'iu',
 );
 export const HAS_MEASURE = new RegExp(
-  `(?:^|\\s)(?:${MEASURE}|thu|chi|vốn|đàn|số|tổng|mức|lượng|tỷ lệ|tỷ trọng|giá)(?:\\s|$)`,
+  `(?:^|\\s)(?:${MEASURE}|thu|chi|vốn|đàn|số|tổng|mức|lượng|t[ỷỉ] lệ|t[ỷỉ] trọng|giá)(?:\\s|$)`,
   'iu',
 );
 /** Whose figure it is: no part of what is measured. */
@@ -27,7 +28,7 @@ export const OWNER =
 const MAX_SUBJECT_WORDS = 14;
 
 export const lowerFirst = (words: string): string =>
-  /^\p{Lu}\p{Ll}*\s\p{Lu}/u.test(words) ? words : words.charAt(0).toLowerCase() + words.slice(1);
+  /^\p{Lu}(?:\p{Ll}*\s)?\p{Lu}/u.test(words) ? words : words.charAt(0).toLowerCase() + words.slice(1);
 
 const AVERAGED = /\s+(?:bình quân|trung bình)(?: chung)?$/iu;
 
@@ -37,7 +38,10 @@ export function aboutOf(name: string): string | null {
   if (about === '' || BARE.test(about)) return null;
   // a long subject is called by its noun alone: "doanh nghiệp thành lập mới trong kỳ" → "doanh nghiệp"
   const words = about
-    .replace(/\s+(?:từ|trên|theo|với|trong|tại|để|do|vùng|năm|toàn|cả|và|đã|được)\s.*$/u, '')
+    .replace(
+      /\s+(?:từ|trên|theo|với|trong|tại|để|do|vùng|năm|toàn|cả|và|đã|được|(?:tổng )?diện tích)\s.*$/u,
+      '',
+    )
     .split(' ');
   return (words.length > MAX_SUBJECT_WORDS ? words.slice(0, 2) : words).join(' ');
 }
@@ -144,6 +148,7 @@ const TOGETHER: readonly [RegExp, RegExp][] = [
   [/doanh thu|số thu/iu, /khách|lượt|doanh thu|du lịch/iu],
   [HARVEST, /sản lượng|năng suất|diện tích|thu hoạch|gieo|trồng|nuôi|xuống giống|khai thác| ha$| tấn$/iu],
   [/khách|lượt/iu, /khách|lượt|du lịch/iu],
+  [/luân chuyển$/iu, /vận (?:chuyển|tải)/iu],
   [/^giải ngân$/iu, /giải ngân|vốn/iu],
   [/diện tích$/iu, /(?:dự án|mô hình|công trình)$/iu],
 ];
@@ -158,6 +163,17 @@ const WORK =
 /** "Trường học được xây dựng với kinh phí 45 tỷ đồng": the clause that a cost is added to. */
 const FUNDED =
   /(?:^|[,;] | đã )(?<what>\p{L}+(?: (?!đã )\p{L}+){1,9}),? với (?:tổng )?(?:kinh phí|số tiền|số vốn)[^,;]*$/u;
+
+const SUMMED =
+  /(?:^|[,;] | đã )(?<what>\p{L}+(?: (?!đã )\p{L}+){1,9}),? với tổng số (?:là |hơn |trên |gần )?$/u;
+
+/** "đã tuyển sinh giáo dục nghề nghiệp, với tổng số [5.500 người]": the clause that a total is added to. */
+export function summedBefore({ text, items, at, figure }: Site, name: string): string | null {
+  if (name !== 'tổng số' && name !== `tổng số ${figure.unit.text}`) return null;
+  const end = startOf(items, at);
+  const what = SUMMED.exec(text.slice(Math.max(startOf(items, 0), end - MAX_WORK), end))?.groups?.what;
+  return what === undefined ? null : lowerFirst(what);
+}
 
 /** "Cà phê 900 ha, trong đó diện tích kinh doanh 700 ha": a stage of a crop, not another one. */
 const STAGE = /^diện tích (?:kinh doanh|cho (?:sản phẩm|thu hoạch)|thu hoạch|trồng mới|kiến thiết cơ bản)$/iu;
@@ -175,7 +191,10 @@ export function subjectOf(site: Site, head: string): string | null {
   )
     return 'du lịch';
   const open = (isOver ? (shared.open?.whole ?? shared.open?.list) : undefined) ?? shared.open;
-  if (open !== null && open.sentence === index && goTogether(head, `${open.indicator} ${open.unit}`)) {
+  // "2 vụ sạt lở với diện tích 500 m2"
+  const isAdded =
+    / với $/u.test(text.slice(startOf(region.name, 0) - 5, startOf(region.name, 0))) && HARVEST.test(head);
+  if (open?.sentence === index && (isAdded || goTogether(head, `${open.indicator} ${open.unit}`))) {
     const about = HARVEST.test(head) && open.object ? open.object : aboutOf(open.indicator);
     // "31 doanh nghiệp đăng ký thành lập mới với số vốn …": the noun alone stands for a long phrase
     if (about !== null) return open.after && about.split(' ').length > 5 ? (open.unit ?? about) : about;
@@ -190,8 +209,17 @@ export function subjectOf(site: Site, head: string): string | null {
   if (funded !== undefined) return lowerFirst(funded);
   const season = HARVEST.test(head) ? cropOfSeason(text, startOf(items, 0)) : null;
   if (season !== null) return season;
-  const produced = !HARVEST.test(head) ? undefined : [...clause.matchAll(PRODUCED)].at(-1)?.groups?.what;
-  return produced ?? fullPhrase(text, startOf(items, 0), head) ?? headOf(clause);
+  const produced = [...clause.matchAll(PRODUCED)].at(-1)?.groups?.what;
+  const about = HARVEST.test(head) ? produced : fieldOf(site);
+  return about ?? fullPhrase(text, startOf(items, 0), head) ?? headOf(clause);
+}
+
+/** The field that the sentence opens with, for its first figure. */
+export function fieldOf({ items, text, region, shared, index }: Site): string | null {
+  if (shared.open?.sentence === index) return null;
+  const until = items.findIndex((x) => x.start >= startOf(region.name, 0));
+  const field = openingField(items, until);
+  return field.length === 0 || isLocality(text, field) ? null : lowerFirst(nameText(text, field));
 }
 
 /** Adjectives of size: "Đường vành đai, dài 7 km, rộng 20 m". */

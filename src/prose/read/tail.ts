@@ -32,6 +32,15 @@ export function readTail(items: readonly Item[], from: number): Tail {
   return tail;
 }
 
+/** "tăng 132 tỷ đồng [(+5%) so với đầu năm]": the comparison of a change stands behind the same change in per cent. */
+export function baseAfterShare(items: readonly Item[], from: number): Pick<Tail, 'base'> {
+  const next = items[from + 3];
+  const isAside = items[from]?.key === '(' && items[from + 1]?.t === 'figure' && items[from + 2]?.key === ')';
+  const base =
+    isAside && next?.t === 'lex' && next.lex.cls === 'versus' ? readBase(items, from + 3)?.base : undefined;
+  return base === undefined ? {} : { base };
+}
+
 /** The comparison that begins at item `from`: with "so (với)" or straight at its noun. */
 export function readBase(
   items: readonly Item[],

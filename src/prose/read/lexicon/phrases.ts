@@ -3,7 +3,7 @@
 import { wordKey } from '../normalise.ts';
 import type { Token } from '../tokens.ts';
 
-type Entry<T> = { words: string[]; value: T };
+type Entry<T> = { words: string[]; key: string; length: number; value: T };
 export type PhraseTable<T> = Map<string, Entry<T>[]>;
 
 /** Phrases are given as "đạt | đạt được | ước đạt"; a phrase's words are separated by spaces. */
@@ -13,7 +13,7 @@ export function addPhrases<T>(table: PhraseTable<T>, phrases: string, value: T):
     const first = words[0];
     if (first === undefined || first === '') continue;
     const entries = table.get(first) ?? [];
-    entries.push({ words, value });
+    entries.push({ words, key: words.join(' '), length: words.length, value });
     entries.sort((a, b) => b.words.length - a.words.length);
     table.set(first, entries);
   }
@@ -24,10 +24,11 @@ export function matchPhrase<T>(
   table: PhraseTable<T>,
   tokens: readonly Token[],
   at: number,
-): { value: T; length: number } | null {
+): Readonly<Entry<T>> | null {
   const entries = table.get(tokens[at]?.key ?? '');
   if (entries === undefined) return null;
-  for (const { words, value } of entries) {
+  for (const entry of entries) {
+    const { words } = entry;
     let k = 1;
     while (k < words.length) {
       const token = tokens[at + k];
@@ -35,7 +36,7 @@ export function matchPhrase<T>(
         break;
       k++;
     }
-    if (k === words.length) return { value, length: k };
+    if (k === words.length) return entry;
   }
   return null;
 }

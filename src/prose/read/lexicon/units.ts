@@ -21,7 +21,7 @@ add(
   'money',
   'đồng | đ | vnđ | vnd | usd | đô la | đô la mỹ | đô - la | đô la mĩ | euro | eur | nhân dân tệ | yên',
 );
-add('money', 'trđ | trđồng | tỷ đ | tr . đ | đồng việt nam');
+add('money', 'trđ | trđồng | tỷđồng | tỉđồng | triệuđồng | tỷ đ | tr . đ | đồng việt nam');
 add(
   'physical',
   'ha | héc ta | hecta | héc - ta | m | m2 | m² | mét vuông | m3 | m³ | mét khối | mét | km | km2 | km² | ki lô mét | cm | mm',
@@ -73,7 +73,7 @@ add(
 addCounted('requests', 'kiến nghị | phản ánh | khiếu nại | tố cáo');
 addCounted(
   'buildings',
-  'trung tâm y tế | công viên | vườn hoa | trường | trường học | lớp | giường | giường bệnh | trạm | bệnh viện | phòng khám | nhà thuốc | khách sạn | homestay | nhà hàng | nhà văn hóa | trụ sở',
+  'trung tâm y tế | trung tâm | công viên | vườn hoa | trường | trường học | lớp | giường | giường bệnh | trạm | bệnh viện | phòng khám | nhà thuốc | khách sạn | homestay | nhà hàng | nhà văn hóa | trụ sở',
 );
 addCounted(
   'works',
@@ -94,6 +94,16 @@ add(
 add(
   'count',
   'ngày công | ngày công lao động | ổ dịch | di tích | nhà máy | hồ chứa | hồ | mã số | trạm biến áp | gian hàng | thư viện | tin bài | tin , bài | bãi rác | hồ , đập | điểm trường | điểm du lịch | di sản | lễ hội | trạm bơm | công tơ',
+);
+
+add(
+  'count',
+  'dân tộc | tôn giáo | mã vùng trồng | chuỗi | vùng trồng | cánh đồng | tờ rơi | tờ gấp | băng rôn | pa nô | pano | áp phích | khẩu hiệu | cuốn | bản tin | phóng sự | ấn phẩm | tác phẩm | hiện vật | học bổng | sổ | bằng khen | giấy khen | danh hiệu | đơn vị máu | cột | bóng đèn | bóng điện | sân | sân bóng | bến | cảng | đập | kênh | cụm | quầy | sạp | phòng giao dịch | đường bay | chuyến bay | chuyến tàu | tour | đoàn khách | nền | tờ khai | hóa đơn | giao dịch | chữ ký số | tin báo | việc | nhóm trẻ | hài cốt | chi tiết | linh kiện | bé trai | bé gái | hội thảo | hội thi | lớp học | trận | cơn bão | đám cháy | khẩu súng | gói | chai | tấm | nhà màng | nhà lưới | hầm | khu đô thị | vị trí việc làm',
+);
+/** Abbreviations of counted nouns. */
+add(
+  'count',
+  'hs | hssv | sv | gv | cbcc | cbccvc | ccvc | cnvclđ | nlđ | lđ | đv | đvtn | tccsđ | tcđ | cđcs | tthc | gcn | gcnqsdđ | kcn | ccn | kdc | tdp | sp',
 );
 
 /** Words that follow a numeral without measuring anything: time, parts of documents, meetings. */

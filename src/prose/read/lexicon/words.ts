@@ -94,7 +94,7 @@ hedge('không quá | tối đa | không vượt quá | không cao hơn | nhiều
 
 addPhrases(
   WORDS,
-  'ước | ước tính | dự kiến | dự ước | ước thực hiện | ước đạt | ước tính đạt | dự kiến đạt | dự ước đạt | ước cả năm | sơ bộ | ước cả năm đạt | ước được | ước còn',
+  'ước | ước tính | dự kiến | dự tính | dự ước | ước thực hiện | ước đạt | ước tính đạt | dự kiến đạt | dự ước đạt | ước cả năm | sơ bộ | ước cả năm đạt | ước được | ước còn',
   { cls: 'estimate' },
 );
 addPhrases(
@@ -137,7 +137,7 @@ addPhrases(
 );
 addPhrases(
   WORDS,
-  'phát hiện | thể hiện | tốc độ tăng trưởng | tốc độ tăng | tốc độ phát triển | tỷ lệ tăng | mức tăng trưởng | nhịp độ tăng trưởng | cả năm | cả nhiệm kỳ | cả thời kỳ | đặc biệt khó khăn | so sánh | giá so sánh | đồng bằng | hạ tầng | hạ du | hạ lưu | hạ nguồn | trên địa bàn | chứng chỉ | văn bằng | tốc độ | mức độ | chế độ | độ che phủ | nâng cao | chất lượng cao | công nghệ cao | nông thôn mới | mức sống | dưới 5 tuổi | dưới 1 tuổi | chỉ số | trình độ | còn lại | mới thành lập | thành lập mới | bằng cấp | khu vực | cộng đồng | trên một | trên đầu người | dân cư | chất lượng | hàng hóa | là người | trung bình khá | mật độ | biên độ | chỉ đạo | có hiệu quả | có việc làm | cùng năm | hội nghị lần thứ | có nghĩa | bằng lòng | trên cạn | trên biển | dưới nước | có hạt | có dấu | có bằng | đa chiều | vượt trội | hoàn thành tốt | hoàn thành xuất sắc | hoàn thành nhiệm vụ | hoàn thành tốt nhiệm vụ | hoàn thành xuất sắc nhiệm vụ | đạt chuẩn | đạt chuẩn quốc gia | được công nhận | được sử dụng | có thời hạn | được cấp | được hỗ trợ | được thu gom | được xử lý | được tiếp cận | được đào tạo | có nhu cầu | thu nhập | như xuân | như thanh | cả nước | cao đẳng | cao su | cao tầng | cao cấp | cao tốc | cao điểm | xây dựng cơ bản | vốn xây dựng cơ bản | mục tiêu quốc gia | chương trình mục tiêu | chương trình mục tiêu quốc gia | cây hàng năm | cây lâu năm | hoạt động trở lại | thông qua cảng | thông qua các cảng | thông qua cửa khẩu | thông qua các cửa khẩu | thông qua sân bay | xuống giống | xếp loại | giá trị tăng thêm | cấp trên | cấp dưới | có mục tiêu | thiếu hụt | nhà ở | cắt giảm',
+  'phát hiện | thể hiện | tốc độ tăng trưởng | tốc độ tăng | tốc độ phát triển | tỷ lệ tăng | mức tăng trưởng | nhịp độ tăng trưởng | cả năm | cả nhiệm kỳ | cả thời kỳ | đặc biệt khó khăn | so sánh | giá so sánh | đồng bằng | hạ tầng | hạ du | hạ lưu | hạ nguồn | trên địa bàn | chứng chỉ | văn bằng | tốc độ | mức độ | chế độ | độ che phủ | nâng cao | chất lượng cao | công nghệ cao | nông thôn mới | mức sống | dưới 5 tuổi | dưới 1 tuổi | chỉ số | trình độ | còn lại | mới thành lập | thành lập mới | bằng cấp | khu vực | cộng đồng | trên một | trên đầu người | dân cư | chất lượng | hàng hóa | là người | trung bình khá | mật độ | biên độ | chỉ đạo | có hiệu quả | có việc làm | cùng năm | hội nghị lần thứ | có nghĩa | bằng lòng | trên cạn | trên biển | dưới nước | có hạt | có dấu | có bằng | đa chiều | vượt trội | hoàn thành tốt | hoàn thành xuất sắc | hoàn thành nhiệm vụ | hoàn thành tốt nhiệm vụ | hoàn thành xuất sắc nhiệm vụ | đạt chuẩn | đạt chuẩn quốc gia | được công nhận | được sử dụng | có thời hạn | được cấp | được hỗ trợ | được thu gom | được xử lý | được tiếp cận | được đào tạo | có nhu cầu | thu nhập | như xuân | như thanh | cả nước | cao đẳng | cao su | cao tầng | cao cấp | cao tốc | cao điểm | xây dựng cơ bản | vốn xây dựng cơ bản | mục tiêu quốc gia | chương trình mục tiêu | chương trình mục tiêu quốc gia | cây hàng năm | cây lâu năm | hoạt động trở lại | thông qua cảng | thông qua các cảng | thông qua cửa khẩu | thông qua các cửa khẩu | thông qua sân bay | xuống giống | xếp loại | giá trị tăng thêm | vốn tăng thêm | đăng ký tăng thêm | vừa và nhỏ | nhỏ và vừa | cấp trên | cấp dưới | có mục tiêu | thiếu hụt | nhà ở | cắt giảm',
   { cls: 'fixed' },
 );
 /** Compounds that contain a small word: "sầu riêng" opens no part, "tuyến trên" is no lower bound. */
@@ -155,14 +155,14 @@ addPhrases(WORDS, 'từ', { cls: 'from' });
 addPhrases(WORDS, 'âm', { cls: 'sign', negative: true });
 addPhrases(
   WORDS,
-  'trong đó | riêng | gồm có | bao gồm | trong số đó | trong số này | số này gồm | số này có | cụ thể là',
+  'trong đó | riêng | gồm có | bao gồm | trong số đó | trong số này | số này gồm | số này có | cụ thể là | chủ yếu là',
   {
     cls: 'part',
   },
 );
 addPhrases(
   WORDS,
-  'chỉ tiêu chủ yếu | sau đó là | tiếp đó là | kế tiếp là | cho thấy | cho biết | nêu rõ | khẳng định | ghi nhận | gồm | như | cụ thể | theo đó | nhất là | đặc biệt là | nổi bật | đáng chú ý | thống nhất | chốt | xác định | thông qua | đề ra | rằng | nhờ đó | nhờ vậy | qua đó | kết quả | đưa | góp phần | do đó | vì vậy | tuy nhiên | song | nhưng',
+  'chỉ tiêu chủ yếu | sau đó là | tiếp đó là | kế tiếp là | cho thấy | cho biết | cho hay | nhấn mạnh | do vậy | như vậy | vì thế | nhìn chung | nêu rõ | khẳng định | ghi nhận | gồm | như | cụ thể | theo đó | nhất là | đặc biệt là | nổi bật | đáng chú ý | thống nhất | chốt | xác định | thông qua | đề ra | rằng | nhờ đó | nhờ vậy | qua đó | kết quả | đưa | góp phần | do đó | vì vậy | tuy nhiên | song | nhưng',
   { cls: 'cut' },
 );
 addPhrases(
@@ -180,6 +180,14 @@ addPhrases(
 );
 
 export { HEADS };
+
+/** Compounds that begin like the noun of a quantity and are none. */
+export const FALSE_HEADS: PhraseTable<true> = new Map();
+addPhrases(
+  FALSE_HEADS,
+  'tổng cục | tổng công ty | tổng kết | chi cục | chi bộ | chi nhánh | chi hội | chi đoàn | số liệu',
+  true,
+);
 
 /** Nouns of size that lead straight to a figure. */
 export const SIZES: PhraseTable<true> = new Map();
@@ -199,7 +207,7 @@ export const CLAUSE_WORDS = new Set(
 const PLACES: PhraseTable<true> = new Map();
 addPhrases(
   PLACES,
-  'toàn tỉnh | toàn huyện | toàn xã | toàn thành phố | toàn thị xã | toàn quận | toàn phường | toàn vùng | toàn ngành | toàn đảng bộ | cả nước | cả tỉnh | tỉnh | huyện | thành phố | thị xã | quận | xã | phường | địa phương | trên địa bàn | trên địa bàn tỉnh | trên địa bàn huyện | trên địa bàn xã | trên địa bàn thành phố | đảng bộ | đảng bộ tỉnh | đảng bộ huyện | đảng bộ xã | hội nghị | tỉnh ta | huyện ta | đến nay | hiện nay | hiện | từ đầu năm đến nay | trong năm | cả năm | năm qua | lũy kế | lũy kế đến nay | tính chung | đến cuối năm | cuối năm | đầu năm | năm nay | hết năm | nhiệm kỳ qua | tính đến nay | thời gian trên | thời gian qua | thời điểm hiện tại | thời điểm này | thành phố đã | tỉnh đã | huyện đã | trong đó',
+  'toàn tỉnh | toàn huyện | toàn xã | toàn thành phố | toàn thị xã | toàn quận | toàn phường | toàn vùng | toàn quốc | toàn thị trấn | toàn tp | tp | nước ta | toàn ngành | toàn đảng bộ | cả nước | cả tỉnh | tỉnh | huyện | thành phố | thị xã | quận | xã | phường | địa phương | trên địa bàn | trên địa bàn tỉnh | trên địa bàn huyện | trên địa bàn xã | trên địa bàn thành phố | đảng bộ | đảng bộ tỉnh | đảng bộ huyện | đảng bộ xã | hội nghị | tỉnh ta | huyện ta | đến nay | hiện nay | hiện | từ đầu năm đến nay | trong năm | cả năm | năm qua | lũy kế | lũy kế đến nay | tính chung | đến cuối năm | cuối năm | đầu năm | năm nay | hết năm | nhiệm kỳ qua | tính đến nay | thời gian trên | thời gian qua | thời điểm hiện tại | thời điểm này | thành phố đã | tỉnh đã | huyện đã | trong đó',
   true,
 );
 

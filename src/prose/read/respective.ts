@@ -1,0 +1,30 @@
+// "Tỷ trọng nông nghiệp, công nghiệp, dịch vụ lần lượt là 30%, 42% và 28%": names listed first, then their figures.
+import type { Item } from './items.ts';
+import type { Draft } from './site.ts';
+
+const HEAD =
+  /^(?:(?:tổng |các )?(?:tỷ trọng|tỉ trọng|tỷ lệ|cơ cấu|sản lượng|diện tích|năng suất|doanh thu|kim ngạch|giá trị sản xuất|tốc độ tăng trưởng|chỉ số|đàn) )/iu;
+
+/** The list cut into so many names: at commas alone, else also at its last "và". */
+function splitList(name: string, count: number): string[] | null {
+  const and = name.lastIndexOf(' và ');
+  const lists = [name, ...(and < 0 ? [] : [`${name.slice(0, and)}, ${name.slice(and + ' và '.length)}`])];
+  for (const list of lists)
+    for (const separator of ['; ', ', ']) {
+      const parts = list.split(separator);
+      if (parts.length === count) return parts;
+    }
+  return null;
+}
+
+/** Gives each of the measures of one sentence that share a list as their name its own item of the list. */
+export function nameRespectively(items: readonly Item[], drafts: readonly Draft[]): void {
+  const marker = items.find((x) => x.key === 'lần lượt' || x.key === 'tương ứng');
+  const first = marker && drafts.find((draft) => (draft.at ?? 0) > marker.start);
+  if (first === undefined) return;
+  const alike = drafts.filter((draft) => draft.indicator === first.indicator);
+  const head = HEAD.exec(first.indicator)?.[0] ?? '';
+  const names = alike.length < 2 ? null : splitList(first.indicator.slice(head.length), alike.length);
+  if (names === null) return;
+  for (const [i, draft] of alike.entries()) draft.indicator = `${head}${names[i]}`;
+}

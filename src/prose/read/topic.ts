@@ -1,0 +1,63 @@
+// The topic that a sentence opens with and praises before it gives a figure: "Công tác giảm nghèo đạt kết quả tốt, tỷ lệ
+// còn 5%" is about "giảm nghèo".
+import { isPlace, stripFront } from './conjunct.ts';
+import type { Item } from './items.ts';
+import { ACTORS } from './lexicon/actors.ts';
+import { addPhrases, type PhraseTable } from './lexicon/phrases.ts';
+import { matchItems } from './match-items.ts';
+
+/** Words that announce a field of work without naming it. */
+const FIELDS: PhraseTable<true> = new Map();
+addPhrases(
+  FIELDS,
+  'về | đối với | công tác | hoạt động | tình hình | lĩnh vực | phong trào | chương trình | việc',
+  true,
+);
+
+/** Predicates that judge a field and measure nothing. */
+const JUDGEMENTS: PhraseTable<true> = new Map();
+addPhrases(
+  JUDGEMENTS,
+  'phát triển | tiếp tục | duy trì | ổn định | khởi sắc | chuyển biến | phục hồi | hồi phục | sôi động | thuận lợi | cơ bản | từng bước | ngày càng | có | đạt | được | tăng | gặp | giữ | diễn ra | vẫn | đã',
+  true,
+);
+
+const MAX_TOPIC_ITEMS = 10;
+
+/** The topic of a sentence whose first clause ends before item `until`; empty where it opens otherwise. */
+export function openingField(items: readonly Item[], until: number): Item[] {
+  let xs = stripFront(items.slice(0, until));
+  // "Trong năm 2024, chăn nuôi …"
+  if (
+    xs.length > 0 &&
+    isPlace(
+      xs.slice(
+        0,
+        Math.max(
+          0,
+          xs.findIndex((x) => x.key === ','),
+        ),
+      ),
+    )
+  )
+    xs = stripFront(xs.slice(xs.findIndex((x) => x.key === ',')));
+  let isField = false;
+  for (let length = matchItems(FIELDS, xs, 0); length > 0; length = matchItems(FIELDS, xs, 0)) {
+    xs = xs.slice(length);
+    isField = true;
+  }
+  const judged = xs.findIndex(
+    (x, i) => i > 0 && x.key !== 'xây dựng cơ bản' && matchItems(JUDGEMENTS, xs, i) > 0,
+  );
+  const end = judged < 0 && isField ? xs.findLastIndex((x) => /^[,:]$/.test(x.key)) : judged;
+  const topic = xs.slice(0, Math.max(0, end));
+  const isNoun = topic.every(
+    (x) =>
+      x.t === 'word' || /^(?:-|,|giảm)$/.test(x.key) || (x.t === 'lex' && /^(?:fixed|link)$/.test(x.lex.cls)),
+  );
+  const isOwner =
+    isPlace(topic) ||
+    matchItems(ACTORS, topic, 0) > 0 ||
+    /^(?:theo|trong|qua|sau|nhờ|do|đến|năm)$/.test(topic[0]?.key ?? '');
+  return isNoun && !isOwner && topic.length > 1 && topic.length <= MAX_TOPIC_ITEMS ? topic : [];
+}
