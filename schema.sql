@@ -4808,6 +4808,86 @@ create policy body on spent_token to plenum_app using ((body_id = ( SELECT plenu
 create policy owner on spent_token to current_user using (true) with check (true);
 grant delete, insert, select, update on spent_token to plenum_app;
 
+create table steering_conclusion (
+  body_id uuid not null,
+  id uuid not null,
+  meeting_id uuid not null,
+  text text not null,
+  task_id uuid,
+  UNIQUE (body_id, task_id),
+  PRIMARY KEY (body_id, id),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, meeting_id) REFERENCES steering_meeting(body_id, id) ON DELETE CASCADE,
+  FOREIGN KEY (body_id, task_id) REFERENCES task(body_id, id)
+);
+CREATE INDEX steering_conclusion_meeting ON public.steering_conclusion USING btree (body_id, meeting_id);
+alter table steering_conclusion enable row level security;
+alter table steering_conclusion force row level security;
+create policy body on steering_conclusion to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on steering_conclusion to current_user using (true) with check (true);
+grant delete, insert, select, update on steering_conclusion to plenum_app;
+
+create table steering_group (
+  body_id uuid not null,
+  name text not null,
+  basis text,
+  illustrative boolean not null default false,
+  PRIMARY KEY (body_id),
+  FOREIGN KEY (body_id) REFERENCES body(id)
+);
+alter table steering_group enable row level security;
+alter table steering_group force row level security;
+create policy body on steering_group to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on steering_group to current_user using (true) with check (true);
+grant delete, insert, select, update on steering_group to plenum_app;
+
+create table steering_meeting (
+  body_id uuid not null,
+  id uuid not null,
+  title text not null,
+  held_on date not null,
+  starts_at text,
+  place text,
+  year integer not null,
+  month integer not null,
+  chair text,
+  attendance text,
+  assessment text,
+  figures jsonb,
+  closed_at timestamp with time zone,
+  illustrative boolean not null default false,
+  revision integer not null default 1,
+  PRIMARY KEY (body_id, id),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  CHECK (((closed_at IS NULL) OR (figures IS NOT NULL))),
+  CHECK (((month >= 1) AND (month <= 13)))
+);
+alter table steering_meeting enable row level security;
+alter table steering_meeting force row level security;
+create policy body on steering_meeting to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on steering_meeting to current_user using (true) with check (true);
+grant delete, insert, select, update on steering_meeting to plenum_app;
+
+create table steering_member (
+  body_id uuid not null,
+  position integer not null,
+  person_id uuid,
+  name text not null,
+  title text,
+  role text not null,
+  area text,
+  UNIQUE (body_id, person_id),
+  PRIMARY KEY (body_id, "position"),
+  FOREIGN KEY (body_id) REFERENCES body(id),
+  FOREIGN KEY (body_id, person_id) REFERENCES person(body_id, id),
+  CHECK ((role = ANY (ARRAY['head'::text, 'deputy'::text, 'member'::text, 'secretary'::text])))
+);
+alter table steering_member enable row level security;
+alter table steering_member force row level security;
+create policy body on steering_member to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
+create policy owner on steering_member to current_user using (true) with check (true);
+grant delete, insert, select, update on steering_member to plenum_app;
+
 create table submission (
   body_id uuid not null,
   id uuid not null,

@@ -32,6 +32,7 @@ import { seedProgramme } from './seed-programme.ts';
 import { seedReading } from './seed-reading.ts';
 import { seedReports } from './seed-reports.ts';
 import { seedRounds } from './seed-rounds.ts';
+import { seedSteering } from './seed-steering.ts';
 import { seedTasks } from './seed-tasks.ts';
 import { seedTasksNow } from './seed-tasks-now.ts';
 import { COMMUNES, UNITS } from './units.ts';
@@ -129,6 +130,7 @@ export const loadBenTre = async (store: Store, onStep: Progress = () => {}): Pro
   await seedProgramme(seeder, units);
   onStep('kế hoạch tài chính');
   await seedFinancialPlan(seeder, documents);
+  await seedSteering(seeder, { units, persons, projects });
   onStep('xếp loại đơn vị');
   await seedGrading(seeder, units);
 };

@@ -22,6 +22,7 @@ import { indicators } from './indicators/index.ts';
 import { insights } from './insights/index.ts';
 import { investmentAnalysis } from './investment-analysis/index.ts';
 import { investmentIndicators } from './investment-indicators/index.ts';
+import { investmentReports } from './investment-reports/index.ts';
 import { keyProjects } from './key-projects/index.ts';
 import { minutes } from './minutes/index.ts';
 import { notices } from './notices/index.ts';
@@ -41,6 +42,7 @@ import { resolutions } from './resolutions/index.ts';
 import { search } from './search/index.ts';
 import { selfReviews } from './self-reviews/index.ts';
 import type { Slice } from './slice.ts';
+import { steering } from './steering/index.ts';
 import { submissions } from './submissions/index.ts';
 import { tasks } from './tasks/index.ts';
 import { templates } from './templates/index.ts';
@@ -77,6 +79,8 @@ export const slices: Slice[] = [
   tasks,
   obstacles,
   keyProjects,
+  investmentReports,
+  steering,
   participants,
   conferencePapers,
   polls,

@@ -43,6 +43,7 @@ import * as readings from './readings/records.ts';
 import * as regulations from './regulations/records.ts';
 import * as resolutions from './resolutions/records.ts';
 import * as selfReviews from './self-reviews/records.ts';
+import * as steering from './steering/records.ts';
 import * as submissions from './submissions/records.ts';
 import * as tasks from './tasks/records.ts';
 import * as templates from './templates/records.ts';
@@ -75,6 +76,7 @@ const SLICES = [
   publicProjects,
   notices,
   obstacles,
+  steering,
   plans,
   programme,
   readings,

@@ -104,6 +104,14 @@ export const ruleBroken = (reason: string, detail: Words, fields: FieldError[] =
 export const invalidField = (field: string, code: string, message: Words): Problem =>
   new Problem('invalid_input', code, message, [{ field, code, message }]);
 
+/** For a function called with one part of a request: its field errors get the path of that part. */
+export const withFieldsUnder = <T>(path: string, work: Promise<T>): Promise<T> =>
+  work.catch((error: unknown) => {
+    if (!(error instanceof Problem)) throw error;
+    const fields = error.fields.map((one) => ({ ...one, field: `${path}.${one.field}` }));
+    throw new Problem(error.code, error.reason, error.detail, fields);
+  });
+
 export type ProblemDocument = {
   type: string;
   title: string;

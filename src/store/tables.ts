@@ -145,6 +145,10 @@ export type Database = {
   snapshot_fact: SnapshotFactTable;
   speech: SpeechTable;
   spent_token: SpentTokenTable;
+  steering_conclusion: SteeringConclusionTable;
+  steering_group: SteeringGroupTable;
+  steering_meeting: SteeringMeetingTable;
+  steering_member: SteeringMemberTable;
   submission: SubmissionTable;
   submission_remark: SubmissionRemarkTable;
   submission_reply: SubmissionReplyTable;
@@ -1932,6 +1936,49 @@ type SpentTokenTable = {
   body_id: string;
   poll_id: string;
   hash: string;
+};
+
+type SteeringConclusionTable = {
+  body_id: string;
+  id: string;
+  meeting_id: string;
+  text: string;
+  task_id: string | null;
+};
+
+type SteeringGroupTable = {
+  body_id: string;
+  name: string;
+  basis: string | null;
+  illustrative: Generated<boolean>;
+};
+
+type SteeringMeetingTable = {
+  body_id: string;
+  id: string;
+  title: string;
+  held_on: string;
+  starts_at: string | null;
+  place: string | null;
+  year: number;
+  month: number;
+  chair: string | null;
+  attendance: string | null;
+  assessment: string | null;
+  figures: unknown;
+  closed_at: string | null;
+  illustrative: Generated<boolean>;
+  revision: Generated<number>;
+};
+
+type SteeringMemberTable = {
+  body_id: string;
+  position: number;
+  person_id: string | null;
+  name: string;
+  title: string | null;
+  role: string;
+  area: string | null;
 };
 
 type SubmissionTable = {

@@ -37,6 +37,7 @@ import { resolutionRoutes } from './pages/resolutions/routes.tsx';
 import { schemeRoutes } from './pages/schemes/routes.tsx';
 import { searchRoutes } from './pages/search/routes.tsx';
 import { selfReviewRoutes } from './pages/self-reviews/routes.tsx';
+import { steeringRoutes } from './pages/steering/routes.tsx';
 import { submissionRoutes } from './pages/submissions/routes.tsx';
 import { targetRoutes } from './pages/targets/routes.tsx';
 import { taskRoutes } from './pages/tasks/routes.tsx';
@@ -85,6 +86,7 @@ const routeTree = rootRoute.addChildren([
     ...pollRoutes,
     ...proceedingRoutes,
     ...selfReviewRoutes,
+    ...steeringRoutes,
     ...minutesRoutes,
     ...regulationRoutes,
     ...announcementRoutes,

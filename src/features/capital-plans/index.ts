@@ -10,6 +10,9 @@ export {
   type CapitalKind,
   NATIONAL_PROGRAMME_NAMES,
   type NationalProgramme,
+  SOURCE_NAMES,
+  SOURCES,
+  type Source,
 } from './contract/terms.ts';
 export { listCapitalLines } from './queries/lines.ts';
 export { findCapitalPlan, seesAllProjects, selectDecidedTotals } from './queries/plans.ts';

@@ -8,6 +8,8 @@ export const records = {
     read: 'investment.read',
     page: '/investment/plans',
     shownIn: [
+      '/api/steering',
+      '/api/investment-reports',
       '/api/key-projects',
       '/api/capital-plans',
       '/api/disbursements',

@@ -34,4 +34,5 @@ export { checkSeating } from './verbs/check-seating.ts';
 export { recordConclusion } from './verbs/conclusions.ts';
 export { getConference } from './verbs/conferences.ts';
 export { insertMotion, withdrawMotion } from './verbs/motions.ts';
+export { linkPaper } from './verbs/papers.ts';
 export { requireAct } from './verbs/require-act.ts';

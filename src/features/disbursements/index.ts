@@ -4,6 +4,7 @@ import { edits } from './edits.ts';
 import { remindOfDisbursements } from './verbs/reminders.ts';
 import { verbs } from './verbs.ts';
 
+export type { Figures, ProjectFigures, Summary } from './contract.ts';
 export { listOwedDisbursements } from './queries/owed.ts';
 export { findPublishedDisbursement, listPublishedMonths } from './queries/publications.ts';
 export { monthEndsOn } from './rules/calendar.ts';

@@ -6,6 +6,8 @@ export const records = {
     plural: { vi: 'Giải ngân', en: 'Disbursement' },
     read: 'investment.read',
     shownIn: [
+      '/api/steering',
+      '/api/investment-reports',
       '/api/key-projects',
       '/api/disbursements',
       '/api/capital-plans',

@@ -22,3 +22,4 @@ export { relateDocuments } from './verbs/relate-documents.ts';
 export { attachFile, keepFile } from './verbs/store-files.ts';
 export const documents = slice({ name: 'documents', contract, verbs, edits, prepare: prepareFiles });
 export { createDocument, getDocument, updateDocument } from './verbs/documents.ts';
+export { addDocumentFile } from './verbs/files.ts';

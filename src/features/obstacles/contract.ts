@@ -68,7 +68,6 @@ const Assignment = z.object({
   /** The title of the task; by default it names the project and the obstacle. */
   title: OptionalText(2000),
 });
-export type Assignment = z.output<typeof Assignment>;
 
 const ObstacleFilter = z.object({
   projectId: Id.optional(),

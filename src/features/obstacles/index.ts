@@ -3,8 +3,6 @@ import { contract } from './contract.ts';
 import { edits } from './edits.ts';
 import { verbs } from './verbs.ts';
 
-export { CAUSE_NAMES } from './contract.ts';
+export { CAUSE_NAMES, type Obstacle } from './contract.ts';
 export { selectObstacles } from './queries.ts';
-export { raiseObstacle } from './verbs/obstacles.ts';
-export { resolveObstacle } from './verbs/resolve-obstacle.ts';
 export const obstacles = slice({ name: 'obstacles', contract, verbs, edits });

@@ -4,8 +4,8 @@ import { leftJoined } from '../../kernel/left-joined.ts';
 import { notFound } from '../../kernel/problem.ts';
 import type { Context } from '../../store/context.ts';
 import { visibleProject } from '../projects/index.ts';
-import type { State } from '../tasks/contract.ts';
-import { daysLate } from '../tasks/rules.ts';
+import type { State } from '../tasks/index.ts';
+import { daysLate } from '../tasks/index.ts';
 import type { Cause, Obstacle, ObstacleFilter } from './contract.ts';
 
 const RESOLVED_ON = sql<

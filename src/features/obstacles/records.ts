@@ -5,7 +5,13 @@ export const records = {
     name: { vi: 'vướng mắc của dự án', en: 'obstacle of a project' },
     plural: { vi: 'Vướng mắc của dự án', en: 'Obstacles of projects' },
     read: 'investment.read',
-    shownIn: ['/api/key-projects', '/api/obstacles', '/api/notices'],
+    shownIn: [
+      '/api/steering',
+      '/api/investment-reports',
+      '/api/key-projects',
+      '/api/obstacles',
+      '/api/notices',
+    ],
     isApartFromFigures: true,
   },
 } as const satisfies RecordKinds;

@@ -4,9 +4,15 @@ import { edits } from './edits.ts';
 import { prepareProjectsImport } from './verbs/import-projects.ts';
 import { verbs } from './verbs.ts';
 
-export { FINISHED_STATUSES, type ProjectFields, projectFields } from './contract.ts';
+export {
+  FINISHED_STATUSES,
+  HALTED_STATUSES,
+  type ProjectFields,
+  type ProjectStatus,
+  projectFields,
+} from './contract.ts';
 export { listProjectDetails } from './queries/details.ts';
 export { visibleTo as visibleProject } from './queries/visibility.ts';
-export { findLikelyDuplicates, milestoneStanding, projectStanding } from './rules.ts';
+export { findLikelyDuplicates, milestoneStanding, projectStanding, STATUS_NAMES } from './rules.ts';
 export { type ProjectDraft, saveProjects } from './verbs/save-projects.ts';
 export const projects = slice({ name: 'projects', contract, verbs, edits, prepare: prepareProjectsImport });

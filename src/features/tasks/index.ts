@@ -6,11 +6,12 @@ import { prepareTasksImport } from './verbs/import-tasks.ts';
 import { prepareTasksJsonImport } from './verbs/import-tasks-json.ts';
 import { verbs } from './verbs.ts';
 
-export { NewTask, type Task, taskFields } from './contract.ts';
+export { NewTask, type State, type Task, taskFields } from './contract.ts';
 export { draftsOfConclusion } from './queries/conclusion-drafts.ts';
 export { listAskedExtensions } from './queries/extensions.ts';
 export { listItemTasks } from './queries/of-items.ts';
 export { visibleTo as visibleTask } from './queries/visibility.ts';
+export { daysLate } from './rules.ts';
 export { fieldsOf as taskFieldsOf } from './verbs/fields-of.ts';
 export { finishTaskImports } from './verbs/write-in-parts.ts';
 export { remindTasks };

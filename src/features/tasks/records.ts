@@ -23,6 +23,7 @@ export const records = {
       '/api/gradings',
       '/api/decisions',
       '/api/obstacles',
+      '/api/steering',
     ],
     hasReaders: true,
     isApartFromFigures: true,

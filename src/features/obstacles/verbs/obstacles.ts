@@ -1,10 +1,10 @@
 import { newId } from '../../../kernel/ids.ts';
-import { notAllowed, Problem } from '../../../kernel/problem.ts';
+import { notAllowed, withFieldsUnder } from '../../../kernel/problem.ts';
 import { type Context, mayForUnit } from '../../../store/context.ts';
 import { listPersonsWithRole, notify } from '../../notices/index.ts';
 import type { Verb } from '../../slice.ts';
 import { getTask, taskFieldsOf, updateTask } from '../../tasks/index.ts';
-import type { Assignment, contract } from '../contract.ts';
+import type { contract } from '../contract.ts';
 import { getProjectRow, type ObstacleRow, readObstacle, selectObstacles } from '../queries.ts';
 import { assignObstacle, defaultTitleOf } from './assign-obstacle.ts';
 import { checkFields, lockOpenObstacle, requireOwner } from './preconditions.ts';
@@ -15,17 +15,6 @@ export const listObstacles: Verb<typeof contract.listObstacles> = async (ctx, fi
     obstacles: await selectObstacles(ctx, filter),
     mayRaise: project !== null && mayForUnit(ctx, 'investment.report', project.owner_unit_id),
   };
-};
-
-/** Field errors of the task get the path that they have in the request. */
-const assignAtOnce = async (ctx: Context, id: string, assignment: Assignment) => {
-  try {
-    return await assignObstacle(ctx, { id, ...assignment });
-  } catch (error) {
-    if (!(error instanceof Problem)) throw error;
-    const fields = error.fields.map((one) => ({ ...one, field: `assignment.${one.field}` }));
-    throw new Problem(error.code, error.reason, error.detail, fields);
-  }
 };
 
 export const raiseObstacle: Verb<typeof contract.raiseObstacle> = async (ctx, input) => {
@@ -54,7 +43,8 @@ export const raiseObstacle: Verb<typeof contract.raiseObstacle> = async (ctx, in
     .execute();
   const object = { objectType: 'obstacle', objectId: id } as const;
   ctx.record({ verb: 'obstacles.raise', ...object, data: { project: project.name, text: input.text } });
-  if (input.assignment) return assignAtOnce(ctx, id, input.assignment);
+  if (input.assignment)
+    return withFieldsUnder('assignment', assignObstacle(ctx, { id, ...input.assignment }));
   await notify(ctx, {
     to: await listPersonsWithRole(ctx.db, 'office'),
     kind: 'obstacle_raised',

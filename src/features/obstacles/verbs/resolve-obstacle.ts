@@ -4,21 +4,22 @@ import { type Context, mayForUnit } from '../../../store/context.ts';
 import { refuseSecretWords } from '../../documents/index.ts';
 import { settle } from '../../notices/index.ts';
 import type { Verb } from '../../slice.ts';
-import { contract as tasks } from '../../tasks/contract.ts';
 import { decideTask, getTask, workOnTask } from '../../tasks/index.ts';
 import type { contract } from '../contract.ts';
 import { readObstacle, toObstacle } from '../queries.ts';
 import { cancelRefusedTask } from './assign-obstacle.ts';
 import { lockOpenObstacle } from './preconditions.ts';
 
+const NO_REPORT = { difficulties: null, proposals: null };
+
 /** Takes the task through its remaining steps; its history shows that the office recorded them. */
 const completeTask = async (ctx: Context, id: string, note: string): Promise<void> => {
   let task = await getTask(ctx, { id });
   const step = <Act extends string>(act: Act) => ({ id, expectedRevision: task.revision, act, note: null });
   if (task.state === 'paused') task = await decideTask(ctx, step('resume'));
-  if (task.state === 'assigned') task = await workOnTask(ctx, tasks.workOnTask.input.parse(step('accept')));
+  if (task.state === 'assigned') task = await workOnTask(ctx, { ...step('accept'), ...NO_REPORT });
   const isSubmitted = task.state === 'submitted';
-  if (!isSubmitted) task = await workOnTask(ctx, tasks.workOnTask.input.parse({ ...step('submit'), note }));
+  if (!isSubmitted) task = await workOnTask(ctx, { ...step('submit'), ...NO_REPORT, note });
   await decideTask(ctx, { ...step('verify'), note: isSubmitted ? note : null, below: 'keep' });
 };
 

@@ -12,6 +12,7 @@ export function InvestmentTabs() {
         { to: '/investment/plans', text: t('plans') },
         { to: '/investment/key-projects', text: t('keyProjects') },
         { to: '/projects', text: t('projects') },
+        { to: '/investment/steering', text: t('steering') },
         { to: '/investment/analysis', text: t('analysis') },
         { to: '/investment/financial-plan', text: t('financialPlan') },
       ]}

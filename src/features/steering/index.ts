@@ -1,0 +1,6 @@
+import { slice } from '../slice.ts';
+import { contract } from './contract.ts';
+import { edits } from './edits.ts';
+import { verbs } from './verbs.ts';
+
+export const steering = slice({ name: 'steering', contract, verbs, edits });
