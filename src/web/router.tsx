@@ -6,6 +6,7 @@ import { announcementRoutes } from './pages/announcements/routes.tsx';
 import { approvalRoutes } from './pages/approvals/routes.tsx';
 import { auditRoutes } from './pages/audit/routes.tsx';
 import { capitalPlansRoute } from './pages/capital-plans/routes.tsx';
+import { capitalImportRoute } from './pages/capital-sheets/routes.tsx';
 import { cascadeRoutes } from './pages/cascade/routes.tsx';
 import { compositeRoutes } from './pages/composites/routes.tsx';
 import { conferencePaperRoutes } from './pages/conference-papers/routes.tsx';
@@ -69,6 +70,7 @@ const routeTree = rootRoute.addChildren([
     ...searchRoutes,
     ...taskRoutes,
     capitalPlansRoute,
+    capitalImportRoute,
     ...projectRoutes,
     keyProjectsRoute,
     ...programmeRoutes,

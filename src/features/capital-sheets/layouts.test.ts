@@ -7,7 +7,7 @@ import {
   previewSheet,
 } from '../../../test/harness/capital-sheets.ts';
 import { openTestApp } from '../../../test/harness/index.ts';
-import { makeDocx, p, table as wordTable } from '../../../test/papers/make-docx.ts';
+import { cell, makeDocx, p, table as wordTable } from '../../../test/papers/make-docx.ts';
 import { writeWorkbook } from '../../formats/write/index.ts';
 import { findCapitalPlan, listCapitalLines } from '../capital-plans/index.ts';
 
@@ -133,7 +133,9 @@ I;Sở Tài chính;9000
       ['STT', 'Tên dự án', 'Chủ đầu tư', 'Nguồn vốn', 'Kế hoạch'],
       ['1', 'Chợ Mỹ Chánh', 'Sở Tài chính', 'XSKT', '4,5'],
     ];
-    const bytes = makeDocx(p('Kế hoạch vốn năm 2023 (tỷ đồng)') + wordTable(rows));
+    const bytes = makeDocx(
+      p('Kế hoạch vốn năm 2023 (tỷ đồng)') + wordTable(rows.map((row) => row.map((text) => cell(p(text))))),
+    );
     await importSheet(world, { name: 'phu-luc.docx', bytes });
     expect(await describeLines(world)).toEqual(['Chợ Mỹ Chánh: lottery 4500']);
   });

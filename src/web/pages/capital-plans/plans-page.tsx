@@ -11,6 +11,7 @@ import { Await, Empty, Loading } from '../../components/states.tsx';
 import { useMay } from '../../session.ts';
 import { useRead } from '../../use-endpoint.ts';
 import { useChosenYear, useOverview } from '../../use-overview.ts';
+import { ImportButton, SheetsMenu } from '../capital-sheets/sheets-menu.tsx';
 import { InvestmentTabs } from '../investment/investment-tabs.tsx';
 import { CalendarCard } from './calendar-card.tsx';
 import { PlanForm } from './plan-form.tsx';
@@ -72,6 +73,7 @@ function PlanOfYear({ year, plans }: { year: number; plans: PlanHead[] }) {
         actions={
           <>
             <PlanMenu plans={plans} current={head} onOpen={open} />
+            <SheetsMenu year={year} />
             {head && create}
           </>
         }
@@ -81,7 +83,17 @@ function PlanOfYear({ year, plans }: { year: number; plans: PlanHead[] }) {
         <Await query={query}>{(plan) => <Plan key={plan.id} plan={plan} />}</Await>
       ) : (
         <div className="stack">
-          <Empty title={t('noPlan')} actions={create}>
+          <Empty
+            title={t('noPlan')}
+            actions={
+              manages && (
+                <>
+                  {create}
+                  <ImportButton />
+                </>
+              )
+            }
+          >
             {t(manages ? 'noPlanWhy' : 'noPlanRead')}
           </Empty>
           <CalendarCard plan={period} />

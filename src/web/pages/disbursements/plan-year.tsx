@@ -5,6 +5,7 @@ import { Await, Empty } from '../../components/states.tsx';
 import { useWords } from '../../i18n.ts';
 import { useRead } from '../../use-endpoint.ts';
 import { useChosenYear, useOverview } from '../../use-overview.ts';
+import { ImportButton } from '../capital-sheets/sheets-menu.tsx';
 import { words } from './words.ts';
 
 export function WithYear({ children }: { children: (year: number) => React.ReactNode }) {
@@ -39,7 +40,7 @@ export function OtherYears({ year }: { year: number }) {
 export function NoPlan({ year }: { year: number }) {
   const t = useWords(words);
   return (
-    <Empty title={t('noPlan', { year })}>
+    <Empty title={t('noPlan', { year })} actions={<ImportButton />}>
       <p>{t('noPlanWhy')}</p>
       <OtherYears year={year} />
     </Empty>

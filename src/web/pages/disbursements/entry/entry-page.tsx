@@ -11,6 +11,7 @@ import { useFormat } from '../../../format.ts';
 import { useLang, useWords } from '../../../i18n.ts';
 import { useDraft } from '../../../use-draft.ts';
 import { useRead } from '../../../use-endpoint.ts';
+import { SheetsMenu } from '../../capital-sheets/sheets-menu.tsx';
 import { Pager } from '../pager.tsx';
 import { NoPlan, WithYear } from '../plan-year.tsx';
 import { type EntrySearch, entryRoute } from '../routes.tsx';
@@ -55,6 +56,7 @@ function Entry({ year }: { year: number }) {
         }
         way={<Link to="/investment">{t('back', { year })}</Link>}
         under={t(view ? 'registrationWhy' : 'figuresWhy')}
+        actions={<SheetsMenu year={year} month={query.data?.month} />}
       />
       <Await query={query} isEmpty={({ hasPlan }) => !hasPlan} empty={<NoPlan year={year} />}>
         {(sheet) => (

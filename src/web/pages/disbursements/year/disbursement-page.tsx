@@ -12,6 +12,7 @@ import { useWords } from '../../../i18n.ts';
 import { useMay } from '../../../session.ts';
 import { useRead } from '../../../use-endpoint.ts';
 import { words as shared } from '../../../words.ts';
+import { SheetsMenu } from '../../capital-sheets/sheets-menu.tsx';
 import { InvestmentTabs } from '../../investment/investment-tabs.tsx';
 import { NoPlan, OtherYears, WithYear } from '../plan-year.tsx';
 import { disbursementRoute } from '../routes.tsx';
@@ -47,6 +48,7 @@ function Year({ year }: { year: number }) {
           summary && (
             <>
               <CutOffSelect summary={summary} />
+              <SheetsMenu year={year} month={summary.month} />
               {may('investment.report') && (
                 <LinkButton to="/investment/report" variant="default">
                   {t('enter')}
