@@ -62,7 +62,7 @@ export const contract = {
     method: 'GET',
     path: '/api/investment-reports/excel',
     permission: 'investment.read',
-    summary: 'The text and the tables of the report as a workbook, exact to the đồng',
+    summary: 'The tables of the report as a workbook, exact to the đồng',
     input: Choice,
     output: Download,
     download: true,

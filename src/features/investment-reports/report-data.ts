@@ -10,6 +10,8 @@ export type YearState = {
   /** The slowest first. */
   projects: ProjectFigures[];
   moves: Move[];
+  /** Of transfers that are already proposed and await a decision; they are not among the moves. */
+  pendingTransfers: DecimalString;
   /** Sums that should be equal and are not. */
   disagreements: string[];
 };

@@ -2,13 +2,14 @@
 import { type Block, type OfficialDocument, writeWorkbook } from '../../formats/write/index.ts';
 import type { Context } from '../../store/context.ts';
 import { officialFor } from '../announcements/index.ts';
+import { buildDisbursementSheet } from '../capital-sheets/index.ts';
 import { paperWriter } from '../templates/index.ts';
 import type { ReportDraft } from './contract.ts';
 import type { ReportData } from './report-data.ts';
 import { day, ILLUSTRATIVE_BLOCK, ILLUSTRATIVE_NOTE } from './text/phrases.ts';
 import { composeReport, type Report } from './text/report.ts';
-import { toSheet, toWordTable } from './text/table-formats.ts';
-import { projectTable, sourceTable, unitTable } from './text/tables.ts';
+import { type Table, toSheet, toWordTable } from './text/table-formats.ts';
+import { sourceTable, unitTable } from './text/tables.ts';
 
 /** Made after the transaction, because writing a file is slow. */
 type PendingFile = { fileName: string; render: () => Promise<Uint8Array> };
@@ -66,16 +67,23 @@ export const prepareWordFile = async (
   return { fileName: `${baseNameOf(data)}.docx`, render: () => write(document()) };
 };
 
-export const prepareWorkbook = async (_ctx: Context, data: ReportData): Promise<PendingFile> => {
+export const prepareWorkbook = async (ctx: Context, data: ReportData): Promise<PendingFile> => {
   const { summary } = data;
   const { annexes } = composeReport(data);
   const notes = [
     `Số liệu đến ngày ${day(summary.cutOffOn)}`,
     ...(data.illustrative ? [ILLUSTRATIVE_NOTE] : []),
   ];
-  const tables = [sourceTable(summary), unitTable(summary), projectTable(data), ...annexes.slice(1)];
+  // The form with every line of capital takes the place of the first annex.
+  const form = await buildDisbursementSheet(ctx, { year: summary.year, month: summary.month });
+  const sheetsOf = (tables: Table[]) => tables.map((table) => toSheet(table, notes));
   return {
     fileName: `${baseNameOf(data)}.xlsx`,
-    render: () => writeWorkbook(tables.map((table) => toSheet(table, notes))),
+    render: () =>
+      writeWorkbook([
+        ...sheetsOf([sourceTable(summary), unitTable(summary)]),
+        form,
+        ...sheetsOf(annexes.slice(1)),
+      ]),
   };
 };

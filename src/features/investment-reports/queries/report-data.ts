@@ -20,7 +20,10 @@ export const readYearState = async (
   const { summary, projects } = await readDisbursementYear(ctx, cutOff);
   const { discrepancies } = await getDisbursementReconciliation(ctx, cutOff);
   // Capital can be moved only while it can still be paid.
-  const moves = summary.cutOffOn < summary.paymentEndsOn ? (await listMoveProposals(ctx, cutOff)).moves : [];
+  const { moves, pending } =
+    summary.cutOffOn < summary.paymentEndsOn
+      ? await listMoveProposals(ctx, cutOff)
+      : { moves: [], pending: '0' };
   return {
     summary,
     projects,
@@ -30,6 +33,7 @@ export const readYearState = async (
       source,
       amount,
     })),
+    pendingTransfers: pending,
     disagreements: discrepancies.map(({ message }) => message.vi),
   };
 };

@@ -11,6 +11,7 @@ import {
   count,
   day,
   equalTo,
+  isZero,
   list,
   lowerFirst,
   minus,
@@ -97,7 +98,7 @@ export const describeObstacles = (obstacles: readonly Obstacle[]): Block[] => [
   ),
 ];
 
-export const describeMoves = (moves: readonly Move[]): Block[] => {
+const describeMoves = (moves: readonly Move[]): Block[] => {
   if (moves.length === 0) return [];
   const total = money(sumAmounts(moves.map(({ amount }) => amount)));
   return [
@@ -117,9 +118,13 @@ export const describeMoves = (moves: readonly Move[]): Block[] => {
   ];
 };
 
-export const describeRequests = ({ moves, obstacles }: ReportData): Block[] => {
+export const describeRequests = ({ moves, pendingTransfers, obstacles }: ReportData): Block[] => {
   const late = new Set(obstacles.flatMap(({ task }) => (task && task.daysOverdue > 0 ? task.unit.name : [])));
   return [
+    ...paragraph(
+      !isZero(pendingTransfers) &&
+        `Đề nghị cấp có thẩm quyền sớm quyết định việc điều chuyển ${money(pendingTransfers)} đã được trình.`,
+    ),
     ...describeMoves(moves),
     ...paragraph(
       late.size > 0 &&

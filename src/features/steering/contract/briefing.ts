@@ -44,6 +44,8 @@ export const Briefing = z.object({
   slow: z.array(SlowProject),
   obstacles: z.array(Obstacle),
   moves: z.array(Move),
+  /** The sum of the transfers that await a decision. */
+  pendingTransfers: DecimalString,
   followUp: z.array(Conclusion),
   /** Disagreeing sums and missing reports, in Vietnamese. */
   warnings: z.array(z.string()),

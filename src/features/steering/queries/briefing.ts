@@ -27,6 +27,7 @@ export const readBriefing = async (caller: Context, meeting: MeetingRow): Promis
     slow: slow.slice(0, MAX_SLOW_PROJECTS).map((one) => ({ ...one, percent: one.planRate.percent })),
     obstacles,
     moves: state.moves,
+    pendingTransfers: state.pendingTransfers,
     followUp: await selectFollowUp(ctx, meeting, takenOn),
     warnings: listWarnings(state),
   } satisfies Briefing);

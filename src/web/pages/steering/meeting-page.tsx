@@ -4,6 +4,8 @@ import { Button } from '@mantine/core';
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { contract, type Meeting } from '../../../features/steering/contract.ts';
+import { decimal } from '../../../kernel/decimal.ts';
+import { formatBillions } from '../../../kernel/money.ts';
 import { addressOf } from '../../client.ts';
 import { Dialog } from '../../components/dialog.tsx';
 import { Ill } from '../../components/num.tsx';
@@ -60,9 +62,38 @@ function MeetingContent({ meeting }: { meeting: Meeting }) {
         {briefing.total && <SlowProjects briefing={briefing} />}
         <ObstaclesByUnit obstacles={briefing.obstacles} mayChange={mayManage && !isFrozen} />
         <Moves moves={briefing.moves} />
+        <TransferLinks meeting={meeting} mayPropose={mayManage && !isFrozen} />
         <ConclusionsCard meeting={meeting} mayChange={mayManage && !meeting.closedAt} />
       </div>
     </>
+  );
+}
+
+function TransferLinks({
+  meeting: { year, briefing },
+  mayPropose,
+}: {
+  meeting: Meeting;
+  mayPropose: boolean;
+}) {
+  const t = useWords(words);
+  const f = useFormat();
+  const isPending = decimal(briefing.pendingTransfers).gt(0);
+  const isOffered = mayPropose && briefing.moves.length > 0;
+  if (!isPending && !isOffered) return null;
+  return (
+    <div className="row">
+      {isPending && (
+        <Link to="/investment/plans" search={{ year, view: 'transfers' }}>
+          {t('pending', { amount: formatBillions(briefing.pendingTransfers, f.lang) })}
+        </Link>
+      )}
+      {isOffered && (
+        <Link to="/investment" search={{ year }} className="no-print">
+          {t('propose')}
+        </Link>
+      )}
+    </div>
   );
 }
 

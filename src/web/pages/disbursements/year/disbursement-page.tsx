@@ -14,6 +14,7 @@ import { useRead } from '../../../use-endpoint.ts';
 import { words as shared } from '../../../words.ts';
 import { SheetsMenu } from '../../capital-sheets/sheets-menu.tsx';
 import { InvestmentTabs } from '../../investment/investment-tabs.tsx';
+import { ReportButton } from '../../investment-reports/report-button.tsx';
 import { NoPlan, OtherYears, WithYear } from '../plan-year.tsx';
 import { disbursementRoute } from '../routes.tsx';
 import { useMoney } from '../use-money.ts';
@@ -54,6 +55,7 @@ function Year({ year }: { year: number }) {
                   {t('enter')}
                 </LinkButton>
               )}
+              {summary.month > 0 && <ReportButton year={year} month={summary.month} />}
             </>
           )
         }

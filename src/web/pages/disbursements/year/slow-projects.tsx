@@ -10,6 +10,7 @@ import {
   type Obstacle,
   contract as obstacles,
 } from '../../../../features/obstacles/contract.ts';
+import { localDay } from '../../../../kernel/format.ts';
 import { type Column, DataTable } from '../../../components/data-table.tsx';
 import { Await } from '../../../components/states.tsx';
 import { useLang, useWords } from '../../../i18n.ts';
@@ -66,7 +67,8 @@ function SlowTable({ summary }: { summary: Summary }) {
   const input = { year, month, limit: SHOWN_PER_PACE };
   const critical = useRead(contract.listDisbursementProjects, { ...input, pace: 'critical' }, { keep: true });
   const warning = useRead(contract.listDisbursementProjects, { ...input, pace: 'warning' }, { keep: true });
-  const open = useRead(obstacles.listObstacles, month < summary.latestMonth ? { on: summary.cutOffOn } : {});
+  const isPast = month < summary.latestMonth || summary.paymentEndsOn < localDay(new Date().toISOString());
+  const open = useRead(obstacles.listObstacles, isPast ? { on: summary.cutOffOn } : {});
   const byProject = Map.groupBy(open.data?.obstacles ?? [], ({ project }) => project.id);
   const columns: Column<ProjectFigures>[] = [
     { key: 'name', head: t('project'), lead: true, cell: (project) => <ProjectName project={project} /> },
