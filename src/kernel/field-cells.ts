@@ -44,7 +44,7 @@ export const toDisplayedTexts = <Fs extends PlainFields>(fields: Fs, record: Rea
     }),
   ) as Record<keyof Fs & string, string | null>;
 
-const readNumber = (name: string, typed: string, decimals: number): string => {
+export const readNumber = (name: string, typed: string, decimals: number): string => {
   const read = readTypedNumber(typed, { decimals });
   if (read.ok) return read.value;
   const [whole, fraction] = read.readings;

@@ -117,7 +117,7 @@ export const contract = {
     method: 'GET',
     path: '/api/projects/workbook',
     permission: 'projects.read',
-    summary: 'The projects and their milestones as a workbook that can be read back',
+    summary: 'The projects with their milestones, sources and decisions as a workbook that can be read back',
     input: ProjectFilter,
     output: Download,
     download: true,
@@ -126,7 +126,7 @@ export const contract = {
     method: 'POST',
     path: '/api/projects/workbook',
     permission: 'projects.manage',
-    summary: 'Take projects and milestones from a workbook; all rows or none',
+    summary: 'Take projects, milestones, sources and decisions from a workbook; all rows or none',
     input: z.object({ file: Upload, reason: OptionalText(1000) }),
     output: z.object({
       created: z.number().int(),

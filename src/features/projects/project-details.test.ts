@@ -4,8 +4,10 @@ import { openTestApp, type World } from '../../../test/harness/index.ts';
 import { addProject, bodyOf } from '../../../test/harness/investment.ts';
 import type { RequestOf } from '../../kernel/endpoint.ts';
 import { contract as documents } from '../documents/contract.ts';
+import { contract as notices } from '../notices/contract.ts';
 import { contract, PROJECT_STANDINGS, PROJECT_STATUSES } from './contract.ts';
 import { type ProjectDraft, saveProjects } from './index.ts';
+import { remindOfDecisions } from './verbs/reminders.ts';
 
 const { newWorld } = await openTestApp();
 
@@ -122,6 +124,20 @@ describe('sources and decisions', () => {
       decisions: [{ document: { id: documentId } }],
       documents: [{ id: documentId }],
     });
+  });
+
+  it('remind the unit of a decision that is due, until it is taken', async () => {
+    const world = await newWorld();
+    const dueOn = '2031-03-12';
+    const id = await addProject(world, 'DA-01', {
+      nextDecision: { subject: 'Chọn vị trí', decider: 'UBND tỉnh', dueOn },
+    });
+    const remind = () => world.run(null, (ctx) => remindOfDecisions(ctx, dueOn));
+    const listed = async () => JSON.stringify(bodyOf(await world.call('hoa', notices.listNotices, {})));
+    expect([await remind(), await remind()]).toEqual([1, 0]);
+    expect(await listed()).toContain('Chọn vị trí');
+    await change(world, id, { nextDecision: null });
+    expect(await listed()).not.toContain('Chọn vị trí');
   });
 
   it('name the invalid field', async () => {

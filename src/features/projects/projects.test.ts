@@ -192,7 +192,28 @@ describe('the workbook', () => {
   const MIME = 'du-an.xlsx';
   it('imports unchanged after an export, and updates what was edited', async () => {
     const world = await newWorld();
-    await enter(world);
+    const added = {
+      sector: 'economy',
+      fieldClass: 'major_infrastructure',
+      decidedOn: '2020-06-22',
+      latitude: '10.318',
+      longitude: '106.262',
+      isPublic: true,
+      sources: [
+        { source: 'central', amount: '1200.125' },
+        { source: 'lottery', amount: null },
+      ],
+      decisions: [
+        {
+          kind: 'approval',
+          decider: 'UBND tỉnh',
+          decidedOn: '2021-05-12',
+          symbol: '12/QĐ-UBND',
+          amount: '1400000',
+        },
+      ],
+    };
+    await enter(world, added);
     await enter(world, {
       code: 'CT-02',
       name: 'Đường ven biển',
@@ -204,7 +225,12 @@ describe('the workbook', () => {
     const back = await world.upload('nga', contract.importProjects, { name: MIME, bytes: raw });
     expect(back.body).toEqual({ created: 0, updated: 0, unchanged: 2 });
     const sheets = await readSheets(raw);
-    expect(sheets.map((sheet) => sheet.name)).toEqual(['Công trình, dự án', 'Mốc tiến độ']);
+    expect(sheets.map((sheet) => sheet.name)).toEqual([
+      'Công trình, dự án',
+      'Mốc tiến độ',
+      'Nguồn vốn',
+      'Quyết định',
+    ]);
     const away = await newWorld();
     const taken = await away.upload('nga', contract.importProjects, { name: MIME, bytes: raw });
     expect(taken.body).toEqual({ created: 2, updated: 0, unchanged: 0 });
@@ -214,6 +240,35 @@ describe('the workbook', () => {
       endsOn: '2031-12-31',
       milestones: { all: 2, reached: 1 },
     });
+    expect(
+      (await away.call('nga', contract.getProject, { id: body.projects[0]?.id ?? '' })).body,
+    ).toMatchObject(added);
+  });
+
+  it('names the sheet and row of a wrong source', async () => {
+    const world = await newWorld();
+    await enter(world);
+    const sheet = (name: string, [headers = [], ...rows]: string[][]) => ({
+      name,
+      columns: headers.map((header, at) => ({ header, key: String(at) })),
+      rows: rows.map((row) => Object.fromEntries(row.entries())),
+    });
+    const bytes = await writeWorkbook([
+      sheet('Danh mục', [
+        ['Mã', 'Tên công trình, dự án'],
+        ['CT-01', 'Cầu Rạch Miễu 2'],
+      ]),
+      sheet('Vốn', [
+        ['Mã', 'Nguồn vốn được duyệt'],
+        ['CT-09', 'Xổ số kiến thiết'],
+        ['CT-01', 'Quyên góp'],
+      ]),
+    ]);
+    const { body } = await world.upload('nga', contract.importProjects, { name: MIME, bytes });
+    expect(body.errors?.map(({ message }) => message)).toEqual([
+      expect.stringContaining('Dòng 2: Mã “CT-09” ở trang “Nguồn vốn”'),
+      expect.stringContaining('trang “Nguồn vốn”, dòng 3: “Quyên góp”'),
+    ]);
   });
 
   it('reads a table saved as text, with codes in any letter case, and asks about ambiguous numbers', async () => {

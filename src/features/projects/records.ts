@@ -1,5 +1,5 @@
 // The kinds of records this slice keeps, and the words of its entries in the audit log.
-import type { EventWords, RecordKinds } from '../../kernel/record-kind.ts';
+import type { EventWords, NoticeWords, RecordKinds } from '../../kernel/record-kind.ts';
 
 export const records = {
   project: {
@@ -12,6 +12,7 @@ export const records = {
       '/api/projects',
       '/api/key-projects',
       '/api/tasks',
+      '/api/notices',
       '/api/capital-plans',
       '/api/disbursements',
       '/api/investment-analysis',
@@ -22,6 +23,10 @@ export const records = {
     webhookTopic: 'projects',
   },
 } as const satisfies RecordKinds;
+
+export const notices = {
+  project_decision_due: { vi: 'Dự án chờ quyết định đến hạn', en: 'Decisions about projects that are due' },
+} as const satisfies NoticeWords;
 
 export const events = {
   'projects.create': {

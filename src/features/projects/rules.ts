@@ -5,9 +5,9 @@ export { computeGroup, findGroupLimits, findPolicyDecider } from './rules/groups
 export { milestoneStanding, projectStanding } from './rules/standing.ts';
 export {
   KIND_NAMES,
-  MILESTONE_COLUMNS,
-  type MilestoneColumn,
+  PART_SHEETS,
   PROJECT_COLUMNS,
   type ProjectColumn,
   STATUS_NAMES,
+  YES_NO,
 } from './rules/workbook.ts';

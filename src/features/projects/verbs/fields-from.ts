@@ -1,16 +1,15 @@
 // Converts a workbook row to the fields of a project. Errors name the column.
 import type { HeadedRow } from '../../../formats/read/index.ts';
-import { readCells, readChoice, readDay } from '../../../kernel/field-cells.ts';
-import { fold, foldLabel } from '../../../kernel/folding.ts';
+import { readCells, readChoice } from '../../../kernel/field-cells.ts';
+import { foldLabel } from '../../../kernel/folding.ts';
 import { invalidField } from '../../../kernel/problem.ts';
 import type { Context } from '../../../store/context.ts';
 import { findDocumentsBySymbol, readerOf, SEES_ALL } from '../../documents/index.ts';
 import { projectFields } from '../contract.ts';
 import type { ProjectDetails } from '../queries/details.ts';
-import { KIND_NAMES, type MilestoneColumn, type ProjectColumn, STATUS_NAMES } from '../rules.ts';
+import { KIND_NAMES, type ProjectColumn, STATUS_NAMES, YES_NO } from '../rules.ts';
 
 export type ProjectRow = HeadedRow<ProjectColumn>;
-export type MilestoneRow = HeadedRow<MilestoneColumn>;
 
 type Book = { idOf: ReadonlyMap<string, string> };
 
@@ -41,13 +40,12 @@ const readDecision = async (
 };
 
 /**
- * The fields of a row and its milestones, not yet validated against the contract. Where the sheet has no such column,
+ * The fields of a row, not yet validated against the contract. Where the sheet has no such column,
  * the project keeps what it has.
  */
 export const fieldsFrom = async (
   ctx: Context,
   { values: cells, numeric }: ProjectRow,
-  own: readonly MilestoneRow[],
   { before, book }: { before: ProjectDetails | null; book: Book },
 ) => ({
   // The code can be typed in other letter case.
@@ -76,15 +74,7 @@ export const fieldsFrom = async (
     (cells.status === null && before?.status) ||
     readChoice('status', STATUS_NAMES, cells.status || 'preparing'),
   ...readCells(projectFields, cells, before, numeric),
-  milestones: own.length
-    ? own.map(({ values }) => ({
-        id: before?.milestones.find(({ name }) => fold(name) === fold(values.name ?? ''))?.id ?? null,
-        name: values.name ?? '',
-        plannedOn: readDay('plannedOn', values.plannedOn ?? '') ?? '',
-        forecastOn: values.forecastOn === null ? undefined : readDay('forecastOn', values.forecastOn),
-        actualOn: readDay('actualOn', values.actualOn ?? ''),
-        note: values.note,
-      }))
-    : (before?.milestones ?? []),
+  isPublic:
+    cells.isPublic === null ? undefined : readChoice('isPublic', YES_NO, cells.isPublic || 'no') === 'yes',
   illustrative: before?.illustrative ?? false,
 });

@@ -9,6 +9,7 @@ import { type ProjectFields, projectFields } from '../contract.ts';
 import type { StoredProject } from '../queries/details.ts';
 import { isAmong } from '../queries/list.ts';
 import { computeGroup } from '../rules.ts';
+import { settleDecisionReminders } from './reminders.ts';
 
 export type ProjectWrite = { id: string; fields: ProjectFields; before: StoredProject | null };
 
@@ -185,6 +186,7 @@ export const storeProjects = async (ctx: Context, writes: readonly ProjectWrite[
       table,
       parts.flatMap((rows): object[] => rows[table]),
     );
+  await settleDecisionReminders(ctx, writes);
   for (const { id, fields } of created)
     ctx.record({
       verb: 'projects.create',

@@ -23,7 +23,7 @@ export function KeyProjectCard({ project, mark, year }: Props & { mark: number; 
   const f = useFormat();
   const { id, totalCost, overrun, nextDecision: next } = project;
   const summary = [
-    p(project.status),
+    project.status !== 'finished' && p(project.status),
     totalCost && p('billions', { amount: formatBillions(totalCost, f.lang) }),
     overrun?.percent &&
       decimal(overrun.percent).gt(0) &&

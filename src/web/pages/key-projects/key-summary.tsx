@@ -35,6 +35,7 @@ function Headline({ list: { projects, total, year } }: { list: List }) {
   const f = useFormat();
   const behind = projects.filter(({ standing }) => standing === 'behind').length;
   const waiting = projects.filter(({ nextDecision }) => nextDecision).length;
+  const slow = projects.filter(({ money }) => money && money.pace !== 'on_track').length;
   const [cost = '', plan = '', paid = ''] = [total.cost, total.plan, total.paid].map((amount) =>
     formatBillions(amount, f.lang),
   );
@@ -46,13 +47,14 @@ function Headline({ list: { projects, total, year } }: { list: List }) {
         ) : (
           t('noneBehind', { total: projects.length })
         )}
-        {waiting > 0 ? `; ${t('waiting', { waiting })}.` : '.'}
+        {waiting > 0 ? `, ${t('waiting', { waiting })}.` : '.'}
       </h2>
       <div className="muted">
         {total.cost !== '0' && t('totalCost', { cost })}{' '}
         {total.percent === null
           ? t('noPlan', { year })
-          : t('totalPaid', { year, paid, plan, percent: f.pct(total.percent, { decimals: 1 }) })}
+          : t('totalPaid', { year, paid, plan, percent: f.pct(total.percent, { decimals: 1 }) })}{' '}
+        {slow > 0 && t('slowPaying', { slow })}
       </div>
     </div>
   );

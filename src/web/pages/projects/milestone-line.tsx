@@ -48,15 +48,13 @@ export function MilestoneDays({ milestone }: { milestone: Milestone }) {
     ? t('expectedOn', { day: f.day(day) })
     : isOverdue
       ? t('overdueBy', { time: f.span(daysLate) })
-      : f.day(day);
+      : t('plannedOn', { day: f.day(day) });
   return (
     <>
       <div className="milestone-day">{actualOn ? t('reachedOn', { day: f.day(day) }) : expected}</div>
-      <div className="small muted">
-        {day === plannedOn && !isOverdue
-          ? t(actualOn ? 'asPlanned' : 'byPlan')
-          : t('plannedOn', { day: f.day(plannedOn) })}
-      </div>
+      {(day !== plannedOn || isOverdue) && (
+        <div className="small muted">{t('plannedOn', { day: f.day(plannedOn) })}</div>
+      )}
     </>
   );
 }

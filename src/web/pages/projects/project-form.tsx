@@ -25,8 +25,21 @@ import { REFRESHES } from './use-part-update.ts';
 import { words } from './words.ts';
 
 // Every plain field that is not placed by name is shown with the details.
-const { sector, fieldClass, decidedOn, managedBy, nationalCriterion, group, totalCost, note, ...details } =
-  projectFields;
+const {
+  sector,
+  fieldClass,
+  decidedOn,
+  managedBy,
+  nationalCriterion,
+  group,
+  totalCost,
+  note,
+  startsOn,
+  endsOn,
+  latitude,
+  longitude,
+  ...details
+} = projectFields;
 
 type Props = { /** Omitted for a new project. */ project?: Project; onDone: () => void };
 
@@ -58,8 +71,9 @@ export function ProjectForm({ project, onDone }: Props) {
       <h3>{t('capitalAndGroup')}</h3>
       <CapitalControls form={form} />
       <h3>{t('placeAndTime')}</h3>
-      <div className="pair">
-        <PlainControls fields={details} value={fields} set={set} />
+      <PlainControls fields={details} value={fields} set={set} />
+      <div className="pair two">
+        <PlainControls fields={{ startsOn, endsOn, latitude, longitude }} value={fields} set={set} />
       </div>
       <MilestoneRows form={form} />
       <h3>{t('linksAndNotes')}</h3>

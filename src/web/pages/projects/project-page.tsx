@@ -60,13 +60,13 @@ function Page({ project }: Props) {
               actions={<AssignButton link={{ kind: 'project', id, name }} />}
             />
             <DecisionsCard project={project} />
-            <FactsCard project={project} />
           </div>
           <div className="stack">
             <ChangesCard changes={project.changes} />
             <SiteCard project={project} />
           </div>
         </div>
+        <FactsCard project={project} />
       </div>
       <Dialog opened={reported !== null} onClose={() => setReported(null)} title={reported?.name ?? ''}>
         {reported && (

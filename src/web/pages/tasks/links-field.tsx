@@ -57,6 +57,7 @@ export function LinksField({ value, known, onChange }: Props) {
       />
       <MultiSelect
         label={t('linkedProjects')}
+        limit={50}
         searchable
         data={choices(
           'project',
