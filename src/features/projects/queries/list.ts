@@ -9,7 +9,7 @@ import { concerns, visibleTo } from './visibility.ts';
 
 /** One parameter for any number of ids. */
 export const isAmong = (column: string, ids: readonly string[]) =>
-  sql<boolean>`${sql.ref(column)} = any(${`{${ids.join(',')}}`}::text::uuid[])`;
+  sql<boolean>`${sql.ref(column)} = any(${[...ids]}::uuid[])`;
 
 const withColumns = (query: ReturnType<typeof selectMatching>) =>
   query.innerJoin('org_unit as u', 'u.id', 'p.owner_unit_id').selectAll('p').select('u.name as unit_name');

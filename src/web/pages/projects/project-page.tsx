@@ -13,6 +13,8 @@ import { useLang, useWords } from '../../i18n.ts';
 import { useMay } from '../../session.ts';
 import { useRead } from '../../use-endpoint.ts';
 import { words as shared } from '../../words.ts';
+import { ProjectCapitalCard } from '../capital-plans/project-capital-card.tsx';
+import { ProjectCapitalChanges } from '../capital-plans/project-capital-changes.tsx';
 import { ProjectObstacles } from '../obstacles/project-obstacles.tsx';
 import { AssignButton } from '../tasks/assign-button.tsx';
 import { LinkedTasks } from '../tasks/linked-tasks.tsx';
@@ -53,6 +55,7 @@ function Page({ project }: Props) {
             <NextDecisionPart project={project} />
           </div>
         </div>
+        <ProjectCapitalCard projectId={id} />
         <div className="project-columns">
           <div className="stack">
             <LinkedTasks
@@ -63,6 +66,7 @@ function Page({ project }: Props) {
           </div>
           <div className="stack">
             <ChangesCard changes={project.changes} />
+            <ProjectCapitalChanges projectId={id} />
             <SiteCard project={project} />
           </div>
         </div>
