@@ -90,19 +90,29 @@ export type NameWord = {
 
 type Token = { text: string; written: string };
 
-const tokensOf = (name: string): Token[] =>
-  (
-    toHalfWidth(name)
-      .normalize('NFC')
-      .toLowerCase()
-      .match(/\d+\p{L}?(?!\p{L})|\d+|\p{L}+|[,;(]/gu) ?? []
-  ).flatMap((written) => {
-    const text = fold(written);
-    // "đá" and "đa" are words; only "DA" is short for "dự án".
-    const long = text === 'da' && written !== 'da' ? undefined : ABBREVIATIONS.get(text);
-    if (long) return long.split(' ').map((word) => ({ text: word, written: word }));
-    return { text: ROMAN.get(written) ?? text.replace(/^0+(?=\d)/, ''), written };
-  });
+const expand = (written: string): Token[] => {
+  const text = fold(written);
+  // "đá" and "đa" are words; only "DA" is short for "dự án".
+  const long = text === 'da' && written !== 'da' ? undefined : ABBREVIATIONS.get(text);
+  if (long) return long.split(' ').map((word) => ({ text: word, written: word }));
+  return [{ text: ROMAN.get(written) ?? text.replace(/^0+(?=\d)/, ''), written }];
+};
+
+const TOKEN = /\d+\p{L}?(?!\p{L})|\d+|\p{L}+|[,;(]/gu;
+const MAX_CACHED = 20_000;
+/** Thousands of names consist of a few hundred syllables, and folding is the slow step. */
+const expanded = new Map<string, Token[]>();
+
+const tokensOf = (name: string): Token[] => {
+  if (expanded.size > MAX_CACHED) expanded.clear();
+  const tokens: Token[] = [];
+  for (const written of toHalfWidth(name).normalize('NFC').toLowerCase().match(TOKEN) ?? []) {
+    const own = expanded.get(written) ?? expand(written);
+    expanded.set(written, own);
+    tokens.push(...own);
+  }
+  return tokens;
+};
 
 const joinPhrases = (tokens: readonly Token[]): Token[] => {
   const joined: Token[] = [];

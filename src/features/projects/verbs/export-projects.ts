@@ -24,7 +24,9 @@ const partSheetsOf = (projects: readonly ProjectDetails[]) =>
   [
     {
       ...PART_SHEETS.milestones,
-      rows: projects.flatMap(({ code, milestones }) => milestones.map(({ daysLate: _, ...one }) => ({ ...one, code }))),
+      rows: projects.flatMap(({ code, milestones }) =>
+        milestones.map(({ daysLate: _, ...one }) => ({ ...one, code })),
+      ),
     },
     {
       ...PART_SHEETS.sources,

@@ -17,7 +17,7 @@ export function ProjectField({ value, onChange, ...field }: Props) {
   const { t } = usePlanWords();
   const [q, setQ] = useState('');
   const search = useDebouncedCallback(setQ, 200);
-  const found = useRead(contract.listProjects, q ? { q } : {}, { keep: true }).data?.projects ?? [];
+  const found = useRead(contract.listProjects, { q, limit: 50 }, { keep: true }).data?.projects ?? [];
   const options = found.slice(0, 50).map(({ id, code, name }) => ({ value: id, label: `${name} (${code})` }));
   return (
     <FoundField

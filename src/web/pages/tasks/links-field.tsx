@@ -1,12 +1,12 @@
 // Selects the targets and indicators linked to a task. Other links (agenda items, documents) stay unchanged.
 import { MultiSelect } from '@mantine/core';
 import { contract as indicators } from '../../../features/indicators/contract.ts';
-import { contract as projects } from '../../../features/projects/contract.ts';
 import { contract as resolutions } from '../../../features/resolutions/contract.ts';
 import type { LinkKind, LinkRef, Task } from '../../../features/tasks/contract.ts';
 import { useWords } from '../../i18n.ts';
 import { useRead } from '../../use-endpoint.ts';
 import { useOverview } from '../../use-overview.ts';
+import { ProjectsField } from '../projects/projects-field.tsx';
 import { words } from './words.ts';
 
 type Props = { value: LinkRef[]; known: Task['links']; onChange: (links: LinkRef[]) => void };
@@ -17,7 +17,6 @@ export function LinksField({ value, known, onChange }: Props) {
   const year = useOverview().data?.year;
   const targets = useRead(resolutions.listTargets, { year: year ?? 0 }, { enabled: year !== undefined });
   const catalogue = useRead(indicators.listIndicators, {});
-  const works = useRead(projects.listProjects, {});
   const chosen = (kind: LinkKind) => value.filter((link) => link.kind === kind).map((link) => link.id);
   const choices = (kind: LinkKind, offered: Choice[]): Choice[] => {
     const missing = known.filter(
@@ -55,14 +54,9 @@ export function LinksField({ value, known, onChange }: Props) {
         value={chosen('indicator')}
         onChange={set('indicator')}
       />
-      <MultiSelect
+      <ProjectsField
         label={t('linkedProjects')}
-        limit={50}
-        searchable
-        data={choices(
-          'project',
-          (works.data?.projects ?? []).map((one) => ({ value: one.id, label: `${one.code} · ${one.name}` })),
-        )}
+        known={choices('project', [])}
         value={chosen('project')}
         onChange={set('project')}
       />
