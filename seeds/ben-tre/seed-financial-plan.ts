@@ -63,6 +63,8 @@ const PREVIOUS: Table = {
 
 const YEAR_COLUMNS = ['2021:central', '2021:budget', '2021:estimate', '2022:central', '2022:budget'];
 const YEARS: Table = {
+  grdp_growth: '_ 7 _ _ 8.5',
+  cpi: '_ 4 _ _ 4',
   domestic: '4826.8 5104.8 4890 4820 5170',
   land_use: '200 350 310 220 380',
   lottery: '1380 1450 1420 1400 1480',
@@ -72,12 +74,12 @@ const YEARS: Table = {
   balancing: '_ 4890 4890 _ 4970',
   targeted: '_ 1600 1600 _ 1700',
   carried_forward: '_ 300 900 _ 200',
-  investment: '_ 3107.5 2330.6 _ 3240',
+  investment: '_ 3107.5 2330.6 _ 3350',
   recurrent: '_ 7450 7520 _ 7660',
   interest: '_ 8 8 _ 10',
   reserve_fund: '_ 1 1 _ 1',
   contingency: '_ 235 _ _ 240',
-  programmes: '_ 728.5 1046 _ 599',
+  programmes: '_ 728.5 1046 _ 489',
   carried_on: '_ _ 1024.4 _ _',
   borrowed_for_deficit: '_ 30 30 _ 100',
   borrowed_to_repay: '_ 20 20 _ 30',

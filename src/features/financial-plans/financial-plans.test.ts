@@ -209,7 +209,7 @@ describe('the report', () => {
     const text = await textOf(world, fiveYear);
     expect(text).toMatch(/4\.960 tỷ đồng.*101,29%.*95,85%/);
     expect(text).toContain('từ năm 2023 số thu cần tăng 10,5% mỗi năm');
-    expect(text).toContain('dư nợ cuối năm 2025 là 1.723,6 tỷ đồng, vượt mức trần 1.203,9 tỷ đồng');
+    expect(text).toContain('dư nợ cuối năm 2025 là 1.723,6 tỷ đồng, vượt mức trần 1.205 tỷ đồng');
     expect(text).toContain('Chống thất thu');
     expect(await textOf(world, threeYear)).toContain(
       'Trần 2024: Thu ngân sách nhà nước trên địa bàn 6.410 tỷ đồng',

@@ -174,6 +174,14 @@ Thu viện trợ;khoảng 5;-3;7 USD`);
     expect(read.badCells.map(({ place }) => place)).toEqual(['CSV!B4', 'CSV!C4', 'CSV!D4']);
   });
 
+  it('does not take a period for its last year, or a shortened number for an exact one', async () => {
+    const read = await preview(
+      'ĐVT: tỷ đồng\nNội dung;Giai đoạn 2021 2025\nThu nội địa;7\nThu viện trợ;2.9E+07',
+    );
+    expect(cellsOf(read.changes)).toEqual({ 'domestic/frame': '7000' });
+    expect(read.badCells[0]!.message.en).toContain('exponent');
+  });
+
   it('rejects a file without a form, an unreadable one and one marked secret', async () => {
     expect((await preview('Họ tên;Tuổi\nAn;30')).reason).toBe('no_form');
     expect((await preview(new Uint8Array([0x50, 0x4b, 3, 4, 0, 0]), { name: 'a.xlsx' })).status).toBe(422);

@@ -69,6 +69,7 @@ export const writePlanWorkbook = (plan: FinancialPlan): Promise<Uint8Array> => {
       title: namePlan(plan).vi,
       notes: [`Bản ${plan.shownVersion}${marks}`, 'Đơn vị: triệu đồng'],
       frozenColumns: 1,
+      boldRows: new Set(ROW_CODES.flatMap((row, at) => (depthOf(row) === 0 && !isPercent(row) ? [at] : []))),
       columns: [
         { header: 'Nội dung', key: 'name', width: 46 },
         { header: 'Đơn vị tính', key: 'unit', width: 12 },

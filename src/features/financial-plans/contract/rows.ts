@@ -99,8 +99,8 @@ export type RowCode = keyof typeof ROWS;
 export const ROW_CODES = Object.keys(ROWS) as [RowCode, ...RowCode[]];
 export const RowCode = z.enum(ROW_CODES);
 
-export const listParts = (total: RowCode): RowCode[] =>
-  ROW_CODES.filter((code) => ROWS[code].partOf === total);
+const PARTS = Map.groupBy(ROW_CODES, (code) => ROWS[code].partOf);
+export const listParts = (total: RowCode): RowCode[] => PARTS.get(total) ?? [];
 
 const parentOf = (code: RowCode) => (ROWS[code].partOf ?? ROWS[code].within) as RowCode | undefined;
 

@@ -95,7 +95,7 @@ export const findMoneyUnit = (text: string): MoneyUnit | null => {
   return /^t[yi]/.test(found[1]) ? 'billion' : found[1].startsWith('tr') ? 'million' : 'thousand';
 };
 
-const SPAN = /(?<!\d)(20\d\d) ?(?:-|den(?: nam)?) ?(20\d\d)(?!\d)/;
+const SPAN = /(?<!\d)(20\d\d) ?(?:[-_/ ]|den(?: nam)?) ?(20\d\d)(?!\d)/;
 const ORDINALS = ['nhat', 'hai', 'ba', 'tu', 'nam'];
 
 const findYear = (head: string, start: number): number | null => {

@@ -10,7 +10,7 @@ import { findValueFault } from '../rules/amounts.ts';
 import { rounded } from '../rules/figures.ts';
 import { findMoneyUnit } from './match-names.ts';
 
-export type DecimalMark = ',' | '.';
+type DecimalMark = ',' | '.';
 
 export type Reading =
   /** `step`: the value of the last digit written, by which a rounded total may differ from its parts. */
@@ -62,6 +62,11 @@ const decimalsOf = (number: DecimalString): number => number.split('.')[1]?.leng
 const readText = (text: string, setting: Setting): Reading => {
   if (text.trim() === '' || readNoFigureSign(text)) return { kind: 'empty' };
   const [written, suffix] = splitText(text);
+  if (written && /^e[-+]?\d+$/i.test(suffix))
+    return bad(
+      'Số viết ở dạng lũy thừa có thể đã mất chữ số; hãy gửi tệp .xlsx, hoặc định dạng ô là số',
+      'A number with an exponent may have lost digits; send the .xlsx file, or format the cell as a number',
+    );
   const unit = /^(ty|ti|trieu|nghin|ngan)? ?(dong|d|vnd)?$/.test(foldLabel(suffix))
     ? findMoneyUnit(`${suffix} đồng`)
     : null;

@@ -24,7 +24,7 @@ export type Formula =
   /** A rate of the law; the terms decide which of its rates applies. */
   | { kind: 'law'; terms: Term[]; percent: DecimalString };
 
-export type Figure = {
+type Figure = {
   value: DecimalString | null;
   /** Null where the value is the entered one. */
   formula: Formula | null;

@@ -12,6 +12,8 @@ type Limits = {
   /** Per cent of spending. */
   contingency: { min: string; max: string };
   forbidsDeficitWhenOverdue: boolean;
+  /** The day of the next year by which the People's Council approves a year's result. */
+  settledBy: string;
 };
 
 const LIMITS: readonly DatedRule<Limits>[] = [
@@ -23,6 +25,7 @@ const LIMITS: readonly DatedRule<Limits>[] = [
       ceiling: { lower: '20', higher: '30', higherIf: 'covers_recurrent' },
       contingency: { min: '2', max: '4' },
       forbidsDeficitWhenOverdue: false,
+      settledBy: '12-31',
     },
   },
   {
@@ -33,6 +36,7 @@ const LIMITS: readonly DatedRule<Limits>[] = [
       ceiling: { lower: '80', higher: '120', higherIf: 'no_balancing' },
       contingency: { min: '2', max: '5' },
       forbidsDeficitWhenOverdue: true,
+      settledBy: '07-01',
     },
   },
 ];
@@ -43,8 +47,6 @@ type Procedure = {
   five_year: readonly StepRule[];
   /** Null where the regime has no such plan. */
   three_year: readonly StepRule[] | null;
-  /** The day of the next year by which the People's Council approves a year's result. */
-  settledBy: string;
 };
 
 const PROCEDURES: readonly DatedRule<Procedure>[] = [
@@ -66,7 +68,6 @@ const PROCEDURES: readonly DatedRule<Procedure>[] = [
         { step: 'committee_opinion' },
         { step: 'council_opinion', due: [1, '12-10'] },
       ],
-      settledBy: '12-31',
     },
   },
   {
@@ -84,7 +85,6 @@ const PROCEDURES: readonly DatedRule<Procedure>[] = [
         { step: 'council_decision' },
       ],
       three_year: null,
-      settledBy: '07-01',
     },
   },
 ];
@@ -103,7 +103,7 @@ export const listCalendar = (plan: PlanPeriod): { step: StepCode; dueOn: string 
   }));
 
 export const findSettlementDay = (plan: PlanPeriod, year: number): string | null => {
-  const day = findProcedure(plan)?.value.settledBy;
+  const day = findLimits(plan)?.value.settledBy;
   return day ? `${year + 1}-${day}` : null;
 };
 

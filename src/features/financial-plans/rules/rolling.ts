@@ -44,7 +44,7 @@ export const solveGrowth = (
   return rounded(high.minus(1).times(100));
 };
 
-export type Remaining = {
+type Remaining = {
   frame: DecimalString | null;
   doneCells: Cell[];
   /** Null where a year that counts as done has no figures; `left` is then unknown too. */

@@ -9,7 +9,7 @@ import { type Figures, rounded } from './figures.ts';
 import { findLimits } from './law.ts';
 import { computeRemaining, growthOf, percentOf } from './rolling.ts';
 
-export type ScenarioYear = {
+type ScenarioYear = {
   year: number;
   stage: Stage;
   revenue: DecimalString;
@@ -71,8 +71,16 @@ const projectYears = (figures: Figures, afterYear: number, assumed: Assumptions)
     .map((one, at, all) => ({ ...one, growth: growthOf(one.revenue, all[at - 1]?.revenue ?? null) }));
 };
 
+/** The ceiling of the last year moves with that year's revenue. */
+const findCeiling = ({ plan, value }: Figures, revenue: DecimalString, ownShare: DecimalString | null) => {
+  const column = columnOf(lastYearOf(plan), 'plan');
+  const rate = value('ceiling_rate', column) ?? findLimits(plan)?.value.ceiling.lower;
+  const share = percentOf(value('own_revenue', column), value('revenue', column)) ?? ownShare;
+  return rate && share ? rounded(decimal(revenue).times(share).times(rate).div(10_000)) : null;
+};
+
 export const runScenario = (figures: Figures, afterYear: number, assumed: Assumptions): Outcome | null => {
-  const { plan, value } = figures;
+  const { value } = figures;
   const frame = value('revenue', 'frame');
   const years = projectYears(figures, afterYear, assumed);
   if (frame === null || !years) return null;
@@ -83,10 +91,7 @@ export const runScenario = (figures: Figures, afterYear: number, assumed: Assump
   const investmentCut = kept(decimal(gap).gt(0) ? gap : '0');
   const closing = value('debt_closing', 'frame');
   const debt = closing && investmentCut && sumAmounts([closing, investmentCut]);
-  const rate =
-    value('ceiling_rate', columnOf(lastYearOf(plan), 'plan')) ?? findLimits(plan)?.value.ceiling.lower;
-  const lastOwn = kept(years.at(-1)?.revenue ?? '0');
-  const ceiling = rate && lastOwn ? rounded(decimal(lastOwn).times(rate).div(100)) : null;
+  const ceiling = findCeiling(figures, years.at(-1)?.revenue ?? '0', ownShare);
   return {
     years,
     revenue,

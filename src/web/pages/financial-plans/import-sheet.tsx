@@ -23,6 +23,7 @@ export function ImportSheet(props: Props) {
   const t = useWords(words);
   const lang = useLang();
   const unmatched = sheet.lines.filter(({ reason }) => reason === 'unknown');
+  const unread = sheet.columns.filter(({ column }) => !column);
   const units = Object.entries(MONEY_UNITS).map(([value, name]) => ({ value, label: name[lang] }));
   return (
     <section className="card tbl">
@@ -48,6 +49,11 @@ export function ImportSheet(props: Props) {
           </div>
         </div>
       )}
+      {unread.length > 0 && (
+        <div className="fin-foot muted">
+          {t('unreadColumns', { names: unread.map(({ letter, head }) => `${letter} “${head}”`).join(', ') })}
+        </div>
+      )}
       <div className="scroll">
         <table className="data fin-import">
           <Header {...props} />
@@ -71,7 +77,6 @@ function Header({ sheet, choices, choose }: Props) {
     <thead>
       <tr>
         <th>{t('lineInFile')}</th>
-        <th>{t('goesTo')}</th>
         {sheet.columns.map(({ key, letter, head, column }) => (
           <th key={key}>
             {letter}: {head}
@@ -100,8 +105,6 @@ function Line({ line, sheet, choices, choose }: Props & { line: SeenLine }) {
       <td>
         <span className="muted small">{line.number}</span> {line.name}
         {line.reason && <div className="muted small">{t(`reason_${line.reason}`)}</div>}
-      </td>
-      <td>
         <NativeSelect
           size="xs"
           aria-label={t('lineGoesTo', { number: line.number })}

@@ -55,7 +55,7 @@ function ThreeYears() {
   const { amount } = useAmounts();
   const { plan, figures } = usePlan();
   const year = plan.firstYear;
-  const [budget, second, third] = [
+  const [budget = '', second = '', third = ''] = [
     columnOf(year, 'budget'),
     columnOf(year + 1, 'plan'),
     columnOf(year + 2, 'plan'),
@@ -63,9 +63,7 @@ function ThreeYears() {
   return (
     <>
       <div className="card pad stack tight">
-        <p className="money-lead">
-          {t('threeYearLead', { year, budget: budget ?? '', ceilings: `${second}; ${third}` })}
-        </p>
+        <p className="money-lead">{t('threeYearLead', { year, budget, second, third })}</p>
         <div className="muted">{t('threeYearAbout')}</div>
       </div>
       <Findings limit={3} />

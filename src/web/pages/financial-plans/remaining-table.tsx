@@ -212,7 +212,7 @@ export function LeftByYear() {
                 ) : (
                   <TraceButton traced={{ row: 'revenue', leftAfter: year }}>{amount(left)}</TraceButton>
                 )}
-                {growth && <div className="muted small">{t('needs', { rate: percent(growth) })}</div>}
+                {growth && <div className="muted small nowrap">{t('needs', { rate: percent(growth) })}</div>}
               </span>
             </li>
           );

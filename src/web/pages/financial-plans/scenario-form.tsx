@@ -53,6 +53,7 @@ export function ScenarioForm({ onTry }: { onTry: (assumed: Assumptions | null, s
       {mayEdit ? (
         <Form
           form={form}
+          className="stack tight"
           save={() => add.mutateAsync({ id: plan.id, name: form.fields.name, ...assumed })}
           onSaved={({ scenarioId }) => {
             form.reset();

@@ -39,7 +39,7 @@ export function ScenarioTable({ scenarios, chosen, onChoose }: Props) {
           {scenarios.map((scenario) => (
             <tr key={scenario.id} className={scenario.id === chosen ? 'on' : undefined}>
               <td className="lead">
-                <div className="row first-line between">
+                <div className="row between">
                   <label>
                     <input
                       type="radio"

@@ -8,6 +8,7 @@ import {
   type StepCode,
 } from '../../../features/financial-plans/contract.ts';
 import {
+  findLimits,
   findProcedure,
   findSettlementDay,
   listCalendar,
@@ -45,9 +46,13 @@ export function StepsCard() {
         ))}
       </ol>
       <div className="muted small">
-        {settledBy && `${t('settlement', { year: unsettled, day: f.day(settledBy) })} `}
         {t('reminded')} <Basis basis={findProcedure(plan)} />
       </div>
+      {settledBy && (
+        <div className="muted small">
+          {t('settlement', { year: unsettled, day: f.day(settledBy) })} <Basis basis={findLimits(plan)} />
+        </div>
+      )}
       {recording && <StepDialog step={recording} onClose={() => setRecording(null)} />}
     </section>
   );

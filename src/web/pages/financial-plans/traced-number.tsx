@@ -28,7 +28,7 @@ export function Basis({ basis }: { basis: RuleBasis | null }) {
   if (!basis) return null;
   return (
     <>
-      {basis.basis} {!basis.isConfirmed && <span className="tag warn">{t('unconfirmed')}</span>}
+      ({basis.basis}) {!basis.isConfirmed && <span className="tag warn">{t('unconfirmed')}</span>}
     </>
   );
 }

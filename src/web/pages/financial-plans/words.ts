@@ -63,7 +63,7 @@ export const words = defineWords('financial-plans', {
     fromForm: 'Đọc từ biểu mẫu',
     enter: 'Nhập số liệu',
     threeYearLead:
-      'Dự toán chi năm {{year}} là {{budget}} tỷ đồng. Trần chi hai năm tiếp theo: {{ceilings}} tỷ đồng.',
+      'Dự toán chi năm {{year}} là {{budget}} tỷ đồng. Trần chi hai năm tiếp theo là {{second}} và {{third}} tỷ đồng.',
     threeYearAbout:
       'Kế hoạch 3 năm được lập lại hằng năm: năm đầu là dự toán, hai năm sau là trần. Từ năm ngân sách 2026 không còn loại kế hoạch này.',
     twoBases: 'Một số thu, hai căn cứ so sánh',
@@ -133,7 +133,7 @@ export const words = defineWords('financial-plans', {
     ofCeiling: '{{share}} của trần {{ceiling}}',
     leftFormula:
       'Còn lại = khung − đã thực hiện − dự toán năm sau. Bấm vào một số để xem công thức và nguồn.',
-    ceilingBy: 'Trần nợ theo',
+    ceilingBy: 'Trần nợ tính theo luật',
     leftByYear: 'Số thu còn lại sau mỗi năm',
     lessBudget: 'trừ dự toán {{year}}',
     needs: 'cần tăng {{rate}}/năm',
@@ -199,8 +199,8 @@ export const words = defineWords('financial-plans', {
     unitOf: 'Đơn vị tính của {{name}}',
     needsUnit: 'Bảng không ghi đơn vị tính; hãy chọn',
     unmatched: '{{count}} dòng chưa khớp với khoản nào và sẽ không được lưu: {{names}}.',
-    lineInFile: 'Dòng trong tệp',
-    goesTo: 'Ghi vào khoản',
+    lineInFile: 'Dòng trong tệp, và khoản được ghi vào',
+    unreadColumns: 'Các cột không được lưu: {{names}}.',
     lineGoesTo: 'Dòng {{number}} ghi vào khoản',
     columnGoesTo: 'Cột {{letter}} ghi vào cột',
     leaveOut: 'Bỏ qua',
@@ -274,7 +274,7 @@ export const words = defineWords('financial-plans', {
     fromForm: 'Read from a form',
     enter: 'Enter figures',
     threeYearLead:
-      'The budget of {{year}} spends {{budget}} billion đồng. The ceilings of the next two years: {{ceilings}} billion đồng.',
+      'The budget of {{year}} spends {{budget}} billion đồng. The ceilings of the next two years are {{second}} and {{third}} billion đồng.',
     threeYearAbout:
       'A three-year plan was remade each year: the first year is the budget, the next two are ceilings. There is none from the budget year 2026 on.',
     twoBases: 'One revenue, two bases',
@@ -343,7 +343,7 @@ export const words = defineWords('financial-plans', {
     noGrowth: 'not computed',
     ofCeiling: '{{share}} of the ceiling of {{ceiling}}',
     leftFormula: 'Left = frame − done − next year’s budget. Press a number for its formula and source.',
-    ceilingBy: 'Debt ceiling under',
+    ceilingBy: 'The debt ceiling is that of the law',
     leftByYear: 'Revenue left after each year',
     lessBudget: 'less the budget of {{year}}',
     needs: 'needs {{rate}} a year',
@@ -414,8 +414,8 @@ export const words = defineWords('financial-plans', {
     needsUnit: 'The table states no unit; choose it',
     unmatched: '{{count}} lines match no row and are not saved: {{names}}.',
     unmatched_one: 'One line matches no row and is not saved: {{names}}.',
-    lineInFile: 'Line in the file',
-    goesTo: 'Goes to',
+    lineInFile: 'Line in the file, and the row it goes to',
+    unreadColumns: 'Columns that are not saved: {{names}}.',
     lineGoesTo: 'Line {{number}} goes to',
     columnGoesTo: 'Column {{letter}} goes to',
     leaveOut: 'Leave out',
