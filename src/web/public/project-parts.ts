@@ -65,5 +65,5 @@ export const projectsTable = (projects: readonly PublicProject[], body: string, 
   const t = PROJECT_WORDS[lang];
   const heads = [t.project, t.time, t.totalCost, t.allotted, t.paid, t.progress];
   const rows = html`<tbody>${projects.map((project) => row(project, body, lang))}</tbody>`;
-  return html`${tableOf(t.title, heads, [rows], 'projects')}<p class="note">${t.moneyNote}${projects.some(({ illustrative }) => illustrative) && ` ${WORDS[lang].illustrativeNote}`}</p>`;
+  return html`<p class="unit-note">${t.inBillions}</p>${tableOf(t.title, heads, [rows], 'projects')}<p class="note">${t.moneyNote}${projects.some(({ illustrative }) => illustrative) && ` ${WORDS[lang].illustrativeNote}`}</p>`;
 };

@@ -30,7 +30,10 @@ const facts = (project: PublicProject, lang: Lang): Html => {
   const lines = [
     [t.size, project.size],
     [t.place, project.place],
-    [t.coordinates, latitude && longitude && `${latitude}, ${longitude}`],
+    [
+      t.coordinates,
+      latitude && longitude && `${formatDecimal(latitude, lang)}°; ${formatDecimal(longitude, lang)}°`,
+    ],
     [t.totalCost, money(project.totalCost)],
     [t.allotted, money(project.allotted)],
     [t.decidedOn, day(project.decidedOn)],
@@ -72,7 +75,7 @@ const capitalTable = ({ capital }: PublicProject, lang: Lang): Html => {
     ([name, ofPlan]) =>
       html`<tbody><tr class="area"><th colspan="5" scope="rowgroup">${name}</th></tr>${ofPlan.map((one) => capitalRow(one, lang))}</tbody>`,
   );
-  return html`${tableOf(t.capital, [t.source, t.planned, t.paid, t.rate, t.through], groups, 'capital')}<p class="note">${t.moneyNote}</p>`;
+  return html`<p class="unit-note">${t.inBillions}</p>${tableOf(t.capital, [t.source, t.planned, t.paid, t.rate, t.through], groups, 'capital')}<p class="note">${t.moneyNote}</p>`;
 };
 
 const BANDS = {

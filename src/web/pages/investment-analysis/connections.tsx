@@ -86,7 +86,7 @@ function Latest({ connection: { indicator, latest } }: { connection: Connection 
   return (
     <div>
       <Num value={latest.value} unit={unitText(indicator.unit, f.lang)} />
-      <div className="small muted">
+      <div className="small muted nowrap">
         {f.period(latest.period)} · {VINTAGE_WORDS[latest.vintage][f.lang]}
       </div>
     </div>

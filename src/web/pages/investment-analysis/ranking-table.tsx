@@ -75,7 +75,7 @@ function UnitRow({ unit, count }: { unit: RankedUnit; count: number }) {
       <td className="num">
         {isBelow && (
           <span className="small below">
-            ▼ {t('points', { points: f.num(unit.points.slice(1), { decimals: 1 }) })}
+            ▼ {t('points', { points: f.num(unit.points.slice(1), { decimals: 1, fixed: true }) })}
           </span>
         )}{' '}
         <b>{percent(unit.rate)}</b>
