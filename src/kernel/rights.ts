@@ -76,6 +76,7 @@ export const RIGHTS = {
   'investment.report': { administrator: 'all', office: 'all', reporter: 'units' },
   /** Financial plans that are no longer drafts. */
   'finance.read': everybody,
+  /** Drafts, and the earlier versions of any plan. */
   'finance.drafts': { administrator: 'all', office: 'all', leader: 'all', inspector: 'all' },
   'finance.manage': { administrator: 'all', office: 'all' },
   'programme.read': everybody,

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { endpoint } from '../../kernel/endpoint.ts';
 import { Day, Download, Id, Line, OptionalLine, OptionalText, Upload, Year } from '../../kernel/schemas.ts';
-import { PlanKind } from './contract/columns.ts';
+import { ColumnCode, PlanKind } from './contract/columns.ts';
 import { FormPreview, MAX_FORM_BYTES, SentChoices } from './contract/import.ts';
 import {
   Assumptions,
@@ -13,6 +13,7 @@ import {
   StepCode,
   Version,
 } from './contract/plan.ts';
+import { RowCode } from './contract/rows.ts';
 
 export * from './contract/columns.ts';
 export * from './contract/import.ts';
@@ -52,7 +53,8 @@ export const contract = {
     method: 'GET',
     path: '/api/financial-plans/:id',
     permission: 'finance.read',
-    summary: 'A plan with its figures, totals and checks, in the latest or an earlier version',
+    summary:
+      'A plan with its figures, totals and checks, in the latest or (finance.drafts) an earlier version',
     input: AtVersion,
     output: FinancialPlan,
   }),
@@ -94,9 +96,17 @@ export const contract = {
   listFinancialVersions: endpoint({
     method: 'GET',
     path: '/api/financial-plans/:id/versions',
-    permission: 'finance.read',
+    permission: 'finance.drafts',
     summary: 'The versions with reason, document, author and changed cells, the latest first',
     input: One,
+    output: z.object({ versions: z.array(Version) }),
+  }),
+  getFinancialOrigin: endpoint({
+    method: 'GET',
+    path: '/api/financial-plans/:id/origin',
+    permission: 'finance.read',
+    summary: 'The version that set a cell; with the right finance.drafts also those before it',
+    input: AtVersion.extend({ row: RowCode, column: ColumnCode }),
     output: z.object({ versions: z.array(Version) }),
   }),
   recordFinancialStep: endpoint({

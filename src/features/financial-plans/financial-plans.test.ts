@@ -26,7 +26,7 @@ describe('a plan', () => {
     const statuses = async (who: PersonName) => [
       (await world.call(who, contract.listFinancialPlans, {})).body.plans.length,
       (await world.call(who, contract.getFinancialPlan, { id })).status,
-      (await world.call(who, contract.listFinancialVersions, { id })).status,
+      (await world.call(who, contract.getFinancialOrigin, { id, ...DOMESTIC })).status,
       (await world.call(who, contract.downloadFinancialWorkbook, { id })).status,
     ];
     for (const who of ['long', 'son'] as const) expect(await statuses(who)).toEqual([1, 200, 200, 200]);
@@ -105,6 +105,21 @@ describe('figures', () => {
         changes,
       },
     );
+  });
+
+  it('of earlier versions are only for those who see drafts', async () => {
+    const world = await newWorld();
+    const id = await startPlan(world);
+    await save(world, id, [{ ...DOMESTIC, value: '1' }]);
+    await save(world, id, [{ ...DOMESTIC, before: '1', value: '2' }]);
+    await world.call('nga', contract.updateFinancialPlan, { id, isDraft: false });
+    const originFor = async (who: PersonName) =>
+      (await world.call(who, contract.getFinancialOrigin, { id, ...DOMESTIC })).body.versions;
+    expect(await originFor('long')).toHaveLength(2);
+    expect(await originFor('mai')).toMatchObject([
+      { author: 'Nguyễn Thị Nga', changes: [{ before: null, value: '2' }] },
+    ]);
+    expect((await world.call('mai', contract.getFinancialPlan, { id, version: 1 })).status).toBe(404);
   });
 
   it('of two people are merged, and a cell changed by both is rejected with the stored value', async () => {

@@ -39,6 +39,13 @@ export const getPlanRow = async (ctx: Context, id: string, { isLocked = false } 
   return plan;
 };
 
+/** Earlier versions include the figures of the draft, so they are for those who see drafts. */
+export const chooseVersion = (ctx: Context, plan: { version: number }, version = plan.version): number => {
+  if (version > plan.version || (version < plan.version && !seesDrafts(ctx)))
+    throw notFound({ vi: 'bản này của kế hoạch', en: 'version of the plan' });
+  return version;
+};
+
 /** The cells of all versions up to this one, the earliest first. */
 export const selectChanges = (db: Db, planId: string, version: number) =>
   db

@@ -11,7 +11,7 @@ import {
 import { previewFinancialForm } from './verbs/preview-financial-form.ts';
 import { addFinancialScenario, removeFinancialScenario } from './verbs/scenarios.ts';
 import { recordFinancialStep, removeFinancialStep } from './verbs/steps.ts';
-import { listFinancialVersions, saveFinancialValues } from './verbs/values.ts';
+import { getFinancialOrigin, listFinancialVersions, saveFinancialValues } from './verbs/values.ts';
 
 export const stepped = { previewFinancialForm, fileFinancialReport };
 
@@ -23,6 +23,7 @@ export const verbs: Omit<VerbsOf<typeof contract>, keyof typeof stepped> = {
   deleteFinancialPlan,
   saveFinancialValues,
   listFinancialVersions,
+  getFinancialOrigin,
   recordFinancialStep,
   removeFinancialStep,
   addFinancialScenario,

@@ -1,6 +1,6 @@
 import type { InputOf } from '../../../kernel/endpoint.ts';
 import { newId } from '../../../kernel/ids.ts';
-import { invalidField, notFound, Problem, ruleBroken } from '../../../kernel/problem.ts';
+import { invalidField, Problem, ruleBroken } from '../../../kernel/problem.ts';
 import type { Context } from '../../../store/context.ts';
 import { refuseSecretWords } from '../../documents/index.ts';
 import type { Verb } from '../../slice.ts';
@@ -12,6 +12,7 @@ import {
   type PlanSummary,
 } from '../contract.ts';
 import {
+  chooseVersion,
   getPlanRow,
   seesDrafts,
   selectCapitalTotals,
@@ -81,8 +82,7 @@ export const getFinancialPlan = async (
   { id, version }: InputOf<typeof contract.getFinancialPlan>,
 ): Promise<FinancialPlan> => {
   const plan = await getPlanRow(ctx, id);
-  const shownVersion = version ?? plan.version;
-  if (shownVersion > plan.version) throw notFound({ vi: 'bản này của kế hoạch', en: 'version of the plan' });
+  const shownVersion = chooseVersion(ctx, plan, version);
   const values = await selectValues(ctx.db, id, shownVersion);
   const figures = computeFigures(plan, values);
   const steps = await withDocuments(ctx, await selectSteps(ctx.db, id));

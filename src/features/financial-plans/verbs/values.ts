@@ -11,7 +11,15 @@ import {
   ROWS,
   readColumn,
 } from '../contract.ts';
-import { getPlanRow, selectChanges, selectValues, selectVersions, withDocuments } from '../queries.ts';
+import {
+  chooseVersion,
+  getPlanRow,
+  seesDrafts,
+  selectChanges,
+  selectValues,
+  selectVersions,
+  withDocuments,
+} from '../queries.ts';
 import { settleReminders } from '../remind.ts';
 import { findValueFault, showValue } from '../rules/amounts.ts';
 import { isSameAmount, keyOf } from '../rules/figures.ts';
@@ -134,4 +142,19 @@ export const listFinancialVersions: Verb<typeof contract.listFinancialVersions> 
   const byVersion = Map.groupBy(changes, ({ version }) => version);
   const versions = await withDocuments(ctx, await selectVersions(ctx.db, id));
   return { versions: versions.map((one) => ({ ...one, changes: byVersion.get(one.version) ?? [] })) };
+};
+
+export const getFinancialOrigin: Verb<typeof contract.getFinancialOrigin> = async (ctx, input) => {
+  const plan = await getPlanRow(ctx, input.id);
+  const changes = (await selectChanges(ctx.db, plan.id, chooseVersion(ctx, plan, input.version)))
+    .filter((change) => keyOf(change) === keyOf(input))
+    .slice(seesDrafts(ctx) ? 0 : -1)
+    .map((change, at, all) => ({ ...change, before: all[at - 1]?.value ?? null }));
+  const versions = await withDocuments(ctx, await selectVersions(ctx.db, plan.id));
+  return {
+    versions: versions.flatMap((one) => {
+      const change = changes.find(({ version }) => version === one.version);
+      return change ? [{ ...one, changes: [change] }] : [];
+    }),
+  };
 };

@@ -36,13 +36,16 @@ export function PlanView({ plan, plans, onCreate }: Props) {
   const t = useWords(words);
   const search = financialPlanRoute.useSearch();
   const isLatest = plan.shownVersion === plan.version;
-  const mayEdit = useMay()('finance.manage') && isLatest;
+  const may = useMay();
+  const mayEdit = may('finance.manage') && isLatest;
   const [traced, setTraced] = useState<Traced | null>(null);
   const figures = useMemo(() => computeFigures(plan, plan.values), [plan]);
   const afterYear =
     [plan.firstYear - 1, ...listYears(plan)].find((year) => year === search.after) ??
     findLastDoneYear(figures);
-  const views = VIEWS.filter((view) => view !== 'import' || mayEdit);
+  const views = VIEWS.filter(
+    (view) => (view !== 'import' || mayEdit) && (view !== 'versions' || may('finance.drafts')),
+  );
   const view = views.find((one) => one === search.view) ?? 'overview';
   const Part = PARTS[view];
   return (

@@ -133,13 +133,14 @@ function History(cell: Cell) {
   const f = useFormat();
   const { exact } = useAmounts();
   const { plan } = usePlan();
+  const version = plan.shownVersion < plan.version ? plan.shownVersion : undefined;
   return (
-    <Await query={useRead(contract.listFinancialVersions, { id: plan.id })}>
+    <Await query={useRead(contract.getFinancialOrigin, { id: plan.id, version, ...cell })}>
       {({ versions }) => (
         <ul className="plain lines">
           {versions.map(({ version, changes, reason, document, fileName, author, createdAt }) => {
-            const change = changes.find((one) => keyOf(one) === keyOf(cell));
-            if (!change || version > plan.shownVersion) return null;
+            const [change] = changes;
+            if (!change) return null;
             return (
               <li key={version}>
                 <div>
