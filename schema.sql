@@ -1736,6 +1736,7 @@ create table capital_line_change (
   FOREIGN KEY (body_id, plan_id, version) REFERENCES capital_plan_version(body_id, plan_id, version) ON DELETE CASCADE,
   FOREIGN KEY (body_id, project_id) REFERENCES project(body_id, id)
 );
+CREATE INDEX capital_line_change_line ON public.capital_line_change USING btree (body_id, line_id, version);
 CREATE INDEX capital_line_change_project ON public.capital_line_change USING btree (body_id, project_id);
 alter table capital_line_change enable row level security;
 alter table capital_line_change force row level security;

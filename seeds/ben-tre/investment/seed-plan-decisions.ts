@@ -74,11 +74,11 @@ const seedChange = async (office: Office) => {
     (line) => line.source === 'central' && line.projectCode.startsWith('DA'),
   );
   const from = itemAt(
-    lines.filter((line) => line.programme),
+    lines.filter((line) => line.programme).sort((a, b) => Number(b.planned) - Number(a.planned)),
     0,
   );
   const to = itemAt(
-    lines.filter((line) => !line.programme),
+    lines.filter((line) => !line.programme).sort((a, b) => Number(a.planned) - Number(b.planned)),
     0,
   );
   const id = from.planId;

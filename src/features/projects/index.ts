@@ -13,7 +13,7 @@ export {
   projectFields,
 } from './contract.ts';
 export { listProjectDetails } from './queries/details.ts';
-export { visibleTo as visibleProject } from './queries/visibility.ts';
+export { seesAllProjects, visibleTo as visibleProject } from './queries/visibility.ts';
 export { findLikelyDuplicates, milestoneStanding, projectStanding, STATUS_NAMES } from './rules.ts';
 export { type ProjectDraft, saveProjects } from './verbs/save-projects.ts';
 export const projects = slice({

@@ -2,8 +2,7 @@
 import { sql } from 'kysely';
 import { localDay } from '../../../kernel/format.ts';
 import type { Context } from '../../../store/context.ts';
-import { HALTED_STATUSES } from '../../projects/contract.ts';
-import { visibleProject } from '../../projects/index.ts';
+import { HALTED_STATUSES, visibleProject } from '../../projects/index.ts';
 import type { PlanHead, Source } from '../contract.ts';
 import type { CheckedLine, History, PlanFacts } from '../rules/check-facts.ts';
 import { YEAR_OF_ORIGIN } from './lines.ts';

@@ -2,13 +2,12 @@ import { sql } from 'kysely';
 import { decimal, toDecimalString } from '../../../kernel/decimal.ts';
 import { sumAmounts } from '../../../kernel/money.ts';
 import { notFound } from '../../../kernel/problem.ts';
-import { scopeOf } from '../../../kernel/rights.ts';
+
 import type { Context } from '../../../store/context.ts';
-import { visibleProject } from '../../projects/index.ts';
+import { seesAllProjects, visibleProject } from '../../projects/index.ts';
 import { type CapitalPlan, type DecidedTotal, type PlanHead, type PlanKind, SOURCES } from '../contract.ts';
 
-export const seesAllProjects = ({ actor }: Context): boolean =>
-  !actor || scopeOf(actor.grants, 'late.read') === 'all';
+export { seesAllProjects };
 
 const selectHeads = ({ db }: Context) =>
   db

@@ -16,6 +16,11 @@ export const findDayError = (year: number, decidedOn: string, payableUntil: stri
       vi: `Hạn giải ngân vốn kéo dài của năm ${year} phải sau 31/01/${year + 1} và không quá ${formatDay(last)}`,
       en: `Capital of ${year} is carried over to a day after 31 January ${year + 1}, and to ${formatDay(last, 'en')} at most`,
     });
+  if (decidedOn < `${year}-01-01`)
+    return error('decidedOn', 'before_plan', {
+      vi: `Văn bản không thể ra trước năm kế hoạch ${year}`,
+      en: `The document cannot be dated before the plan's year, ${year}`,
+    });
   if (decidedOn > payableUntil)
     return error('decidedOn', 'carry_over_past_end', {
       vi: `Văn bản ra sau hạn kéo dài ${formatDay(payableUntil)}; số vốn này chỉ còn có thể hủy`,

@@ -14,16 +14,17 @@ const withChanges = (facts: PlanFacts, changes: readonly LineChange[]): PlanFact
 
 /** Those of the changed projects and sources, and new ones elsewhere. */
 export const checkChanges = (facts: PlanFacts, changes: readonly LineChange[]): Finding[] => {
-  const known = new Set(checkPlan(facts).map((finding) => finding.key));
+  let known: Set<string> | undefined;
   const changesOf = Map.groupBy(changes, (change) => change.projectId);
   const sources = new Set(changes.map((change) => change.source));
-  return checkPlan(withChanges(facts, changes)).flatMap((finding) => {
+  return checkPlan(withChanges(facts, changes), (id) => changesOf.has(id)).flatMap((finding) => {
     const { projectId, source, check } = finding;
     if (projectId === null) return source && sources.has(source) ? [finding] : [];
     const own = changesOf.get(projectId)?.filter((change) => source === null || change.source === source);
     const kind = check === 'carried_above_unpaid' ? 'carried_over' : 'current';
     const change = own?.find((one) => one.kind === kind) ?? own?.[0];
     if (change) return [{ ...finding, index: change.index }];
+    known ??= new Set(checkPlan(facts, (id) => changesOf.has(id)).map(({ key }) => key));
     return known.has(finding.key) ? [] : [finding];
   });
 };

@@ -50,6 +50,8 @@ export type Found = {
   message: Words;
 };
 
+const ZERO = decimal(0);
+
 export const sumOf = <Item>(items: readonly Item[], amount: (item: Item) => DecimalString): Decimal =>
-  items.reduce((sum, item) => sum.plus(amount(item)), decimal(0));
+  items.reduce<Decimal | null>((sum, item) => sum?.plus(amount(item)) ?? decimal(amount(item)), null) ?? ZERO;
 export const sumPlanned = (lines: readonly CheckedLine[]): Decimal => sumOf(lines, (line) => line.planned);

@@ -58,13 +58,14 @@ const checkSource = ({ lines, projects }: PlanFacts, source: Source): Found[] =>
       if (!last) return [];
       const given = inBillions(later.reduce((sum, claim) => sum.plus(claim.allotted), decimal(0)));
       const name = PRIORITY_NAMES[priority];
-      return passed.map(({ project, rest }): Found => {
-        const lack = rest
-          ? {
-              vi: `còn ${inBillions(rest).vi} vốn trung hạn chưa được bố trí`,
-              en: `has ${inBillions(rest).en} of medium-term capital not allotted`,
-            }
-          : { vi: 'chưa được bố trí vốn', en: 'gets no capital' };
+      return passed.map(({ project, allotted, rest }): Found => {
+        const lack =
+          rest && allotted.gt(0)
+            ? {
+                vi: `còn ${inBillions(rest).vi} vốn trung hạn chưa được bố trí`,
+                en: `has ${inBillions(rest).en} of medium-term capital not allotted`,
+              }
+            : { vi: 'không được bố trí vốn', en: 'gets no capital' };
         const message = {
           vi: `Thuộc diện “${name.vi}” và ${lack.vi}, trong khi ${later.length} dự án xếp sau được ${given.vi}, như “${last.project.name}”`,
           en: `Is in the class “${name.en}” and ${lack.en}, while ${later.length} later in the order get ${given.en}, such as “${last.project.name}”`,

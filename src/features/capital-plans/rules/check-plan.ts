@@ -18,11 +18,16 @@ const EXCEPTIONS: Partial<Record<Warning, Words>> = {
   },
 };
 
-export const checkPlan = (facts: PlanFacts): Finding[] => {
+/** `isChecked` limits the checks of single projects; those of sources and of the order cover the whole plan. */
+export const checkPlan = (
+  facts: PlanFacts,
+  isChecked: (projectId: string) => boolean = () => true,
+): Finding[] => {
   const law = findLawOf(facts.plan.firstYear);
   const exceptions = { ...EXCEPTIONS, too_many_years: law?.value.moreYears };
   const linesOf = Map.groupBy(facts.lines, (line) => line.projectId);
   const ofProjects = [...facts.projects.values()].flatMap((project) => {
+    if (!isChecked(project.id)) return [];
     const lines = linesOf.get(project.id);
     // In a medium-term plan, a project that is missing from the list can still have debt for works.
     return lines || facts.plan.kind === 'medium_term' ? checkProject(facts, project, lines ?? []) : [];

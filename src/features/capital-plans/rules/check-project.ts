@@ -20,7 +20,7 @@ type Check = (
 ) => Omit<Found, 'projectId'>[];
 
 const ownCapital = (lines: readonly CheckedLine[]) =>
-  lines.filter((line) => line.kind === 'current' && decimal(line.planned).gt(0));
+  lines.filter((line) => line.kind === 'current' && /[1-9]/.test(line.planned));
 const ofBudgets = <Item extends { source: Source }>(items: readonly Item[]) =>
   items.filter((item) => BUDGET_OF[item.source]);
 

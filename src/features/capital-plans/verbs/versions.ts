@@ -41,9 +41,8 @@ export const getCapitalVersion: Verb<typeof contract.getCapitalVersion> = async 
   const query =
     show === 'changes'
       ? ofPlan.where('c.version', '=', version)
-      : ofPlan.where('c.assigned', 'is not', null).where(sql<boolean>`(c.line_id, c.version) in (
-          select line_id, max(version) from capital_line_change
-          where plan_id = ${id} and version <= ${version} group by line_id)`);
+      : ofPlan.where('c.assigned', 'is not', null).where(sql<boolean>`c.version = (
+          select max(version) from capital_line_change where line_id = c.line_id and version <= ${version})`);
   return {
     ...found,
     totals: await selectTotalsAt(ctx, id, version),

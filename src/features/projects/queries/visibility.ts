@@ -24,10 +24,12 @@ export const concerns =
         ])
       : sql<SqlBool>`false`;
 
-/** A condition on the table `project as p`. System jobs see all projects. */
+/** System jobs see all projects. */
+export const seesAllProjects = ({ actor }: Pick<Context, 'actor'>): boolean =>
+  !actor || actor.grants.some((grant) => SEE_ALL.has(grant.role));
+
+/** A condition on the table `project as p`. */
 export const visibleTo =
   ({ actor }: Pick<Context, 'actor'>) =>
   (eb: ExpressionBuilder<Projects, 'p'>): Expression<SqlBool> =>
-    !actor || actor.grants.some((grant) => SEE_ALL.has(grant.role))
-      ? eb.lit(true)
-      : concerns([...actor.unitIds])(eb);
+    !actor || seesAllProjects({ actor }) ? eb.lit(true) : concerns([...actor.unitIds])(eb);

@@ -1,3 +1,4 @@
+import { Button } from '@mantine/core';
 import {
   CARRY_CASE_NAMES,
   type CarryCase,
@@ -64,6 +65,18 @@ export function CarryOverForm({ plan: { id, firstYear }, lines, onSaved, onDone 
       onCancel={onDone}
     >
       <div className="muted">{t('carryWhy', { next: firstYear + 1 })}</div>
+      <FillButtons
+        onFill={(part) =>
+          form.set({
+            lines: entries.map((one) => ({
+              ...one,
+              carried: '',
+              cancelled: '',
+              [part]: typedAmount(one.line.unpaid),
+            })),
+          })
+        }
+      />
       {entries.length > 1 && (
         <SelectField
           label={t('caseForAll')}
@@ -82,6 +95,20 @@ export function CarryOverForm({ plan: { id, firstYear }, lines, onSaved, onDone 
         <DayField label={t('payableUntil')} required {...form.field('payableUntil')} />
       </div>
     </Form>
+  );
+}
+
+function FillButtons({ onFill }: { onFill: (part: 'carried' | 'cancelled') => void }) {
+  const { t } = usePlanWords();
+  return (
+    <div className="row">
+      <Button variant="default" onClick={() => onFill('carried')}>
+        {t('carryAll')}
+      </Button>
+      <Button variant="default" onClick={() => onFill('cancelled')}>
+        {t('cancelAll')}
+      </Button>
+    </div>
   );
 }
 

@@ -1,4 +1,5 @@
 import { Link } from '@tanstack/react-router';
+import { useEffect, useRef, useState } from 'react';
 import { type CapitalPlan, contract } from '../../../features/capital-plans/contract.ts';
 import { isDivided } from '../../../features/capital-plans/rules.ts';
 import { useRead } from '../../use-endpoint.ts';
@@ -26,6 +27,12 @@ export function PlanViews({ plan }: { plan: CapitalPlan }) {
   const view =
     VIEWS[kind].find((one) => one === asked) ??
     (kind === 'medium_term' && plan.lineCount ? 'projects' : 'lines');
+  const nav = useRef<HTMLElement>(null);
+  // A link to a view, such as that of a notice, would otherwise open with the view below the window.
+  const [isLinked] = useState(asked !== undefined);
+  useEffect(() => {
+    if (isLinked) nav.current?.scrollIntoView();
+  }, [isLinked]);
   const steps = useRead(contract.listCapitalSteps, { id }).data?.steps;
   const checks = useRead(contract.listCapitalFindings, { id, page: 1 }).data?.checks ?? [];
   const transfers = useRead(contract.listTransfers, { id }).data?.transfers ?? [];
@@ -35,7 +42,7 @@ export function PlanViews({ plan }: { plan: CapitalPlan }) {
   };
   return (
     <>
-      <nav className="capital-views no-print" aria-label={t('views')}>
+      <nav ref={nav} className="capital-views no-print" aria-label={t('views')}>
         {VIEWS[kind].map((one) => (
           <Link
             key={one}

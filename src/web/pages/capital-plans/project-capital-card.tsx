@@ -104,17 +104,21 @@ function YearsTable({ cells }: { cells: Cell[] }) {
   );
   const summed = ofBudgets(cells);
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll a wide table
-    <section className="capital-scroll" tabIndex={0} aria-label={t('overYears')}>
+    <div className="capital-scroll">
       <table className="data capital-years">
         <thead>
           <tr>
             <th scope="col">{t('source')}</th>
-            {[...years, t('wholeProject')].map((head) => (
-              <th key={head} scope="col" className="num">
-                {head}
+            {years.map((year) => (
+              <th key={year} scope="col" className="num">
+                <Link to="/investment/plans" search={{ year }}>
+                  {year}
+                </Link>
               </th>
             ))}
+            <th scope="col" className="num">
+              {t('wholeProject')}
+            </th>
           </tr>
         </thead>
         <tbody>
@@ -133,7 +137,7 @@ function YearsTable({ cells }: { cells: Cell[] }) {
           )}
         </tbody>
       </table>
-    </section>
+    </div>
   );
 }
 

@@ -45,7 +45,11 @@ export function SourcesCard({ plan }: { plan: CapitalPlan }) {
   const [isEditing, setIsEditing] = useState(false);
   const total = totalOf(plan.sources);
   const amounts = { allotted: money(total.allotted), decided: money(total.decided?.total ?? '0') };
-  const whole = total.decided ? 'leadDecided' : plan.sources.length ? 'leadAllotted' : 'leadEmpty';
+  const isComplete = plan.sources.every(
+    (row) => !BUDGET_OF[row.source] || decimal(row.undivided ?? row.allotted).isZero(),
+  );
+  const decided = isComplete ? 'leadComplete' : 'leadDecided';
+  const whole = total.decided ? decided : plan.sources.length ? 'leadAllotted' : 'leadEmpty';
   return (
     <div className="card capital-card">
       <div className="row between capital-head">
@@ -76,6 +80,7 @@ function SourcesTable({ sources, total }: { sources: SourceSummary[]; total: Row
       key,
       head: t(key),
       numeric: true,
+      wideOnly: key === 'assigned' || key === 'added',
       cell: (row: Row) => (row.source ? cell(amount(row)) : <b>{cell(amount(row))}</b>),
     };
   const name = (row: Row) => (
