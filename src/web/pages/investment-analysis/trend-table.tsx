@@ -1,6 +1,6 @@
 // Sources or sectors by year. Capital that counts in no rate follows below the total.
 import { SegmentedControl } from '@mantine/core';
-import { useNavigate } from '@tanstack/react-router';
+import { Link, useNavigate } from '@tanstack/react-router';
 import { SOURCE_NAMES } from '../../../features/capital-plans/contract.ts';
 import type { Money, Trends } from '../../../features/investment-analysis/contract.ts';
 import { projectFields } from '../../../features/projects/contract.ts';
@@ -117,16 +117,21 @@ function Matrix({ caption, corner, heads, lines, years }: MatrixProps) {
     ),
   );
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll many years
-    <div className="scroll" tabIndex={0}>
+    <div className="scroll">
       <table className="data trend-table">
         <caption className="sr">{caption}</caption>
         <thead>
           <tr>
             <th scope="col">{corner}</th>
-            {heads.map((head) => (
+            {heads.map((head, at) => (
               <th key={head} scope="col" className="num">
-                {head}
+                {at < years ? (
+                  <Link to="/investment" search={{ year: Number(head) }}>
+                    {head}
+                  </Link>
+                ) : (
+                  head
+                )}
               </th>
             ))}
           </tr>
