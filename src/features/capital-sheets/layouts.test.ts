@@ -127,6 +127,35 @@ I;Sở Tài chính;9000
     expect(questions.map(({ key }) => key)).toEqual(['source:']);
   });
 
+  it('takes a total beside its kinds of capital as their sum, and the adjusted cost where there is one', async () => {
+    const { world, lines } =
+      await read(`${HEAD}Dự án;Chủ đầu tư;Nguồn;TMĐT;TMĐT điều chỉnh;Giải ngân đến 31/12/2022;Tổng kế hoạch;Kế hoạch năm nay;Kế hoạch kéo dài
+Kè sông Tiền;STC;NSTW;50000;60000;800;9000;7000;2000
+Chợ Mỹ Chánh;nt;như trên;20000;;300;4000;4000;`);
+    expect(lines).toEqual([
+      'Chợ Mỹ Chánh: central 4000',
+      'Kè sông Tiền: central 7000',
+      'Kè sông Tiền: central carried_over 2000',
+    ]);
+    const costs = await world.run(null, ({ db }) =>
+      db.selectFrom('project').select('total_cost').orderBy('code').execute(),
+    );
+    expect(costs).toEqual([{ total_cost: '60000' }, { total_cost: '20000' }]);
+  });
+
+  it('leaves a hidden column out', async () => {
+    const columns = ['Dự án', 'Chủ đầu tư', 'Nguồn', 'Kế hoạch cũ', 'Kế hoạch'].map((header, at) => ({
+      header,
+      key: String(at),
+      isHidden: at === 3,
+    }));
+    const rows = [Object.fromEntries(['Kè sông Tiền', 'STC', 'NSTW', '500', '700'].entries())];
+    const { lines } = await read(
+      await writeWorkbook([{ name: 'Năm 2023', title: 'ĐVT: triệu đồng', columns, rows }]),
+    );
+    expect(lines).toEqual(['Kè sông Tiền: central 700']);
+  });
+
   it('is read from a table in Word', async () => {
     const world = await newWorld();
     const rows = [

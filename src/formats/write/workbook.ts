@@ -167,6 +167,25 @@ const toCells = (sheet: Sheet, head: number, isProtected: boolean) => {
   return { rows, cells, merges, filled };
 };
 
+const LINE_HEIGHT = 16;
+const MAX_LINES = 12;
+
+/** Programs do not fit the height of a row to its wrapped text when they open a file, so a printed table states it. */
+const fitRows = ({ columns, rows }: Sheet, head: number): Map<number, { height: number }> => {
+  const heightOf = (textOf: (column: SheetColumn) => string | null | undefined) => {
+    const lines = columns.map((column) =>
+      (textOf(column) ?? '')
+        .split('\n')
+        .reduce((sum, line) => sum + Math.ceil((line.length + 2) / widthOf(column)), 0),
+    );
+    return { height: Math.min(MAX_LINES, Math.max(...lines)) * LINE_HEIGHT };
+  };
+  const own = rows.map(
+    (row, at) => [head + 1 + at, heightOf(({ key, format }) => (format ? '' : row[key]))] as const,
+  );
+  return new Map([[head, heightOf(({ header }) => `${header}    `)], ...own]);
+};
+
 const toSheet = (sheet: Sheet, taken: Set<string>): WriteSheet => {
   const head = headRowOf(sheet);
   const width = sheet.columns.length;
@@ -187,6 +206,7 @@ const toSheet = (sheet: Sheet, taken: Set<string>): WriteSheet => {
     rows,
     cells,
     ...(merges.length > 0 && { merges }),
+    ...(sheet.boldRows && { rowDefs: fitRows(sheet, head) }),
     freezePane: { rows: head + 1, ...(sheet.frozenColumns && { columns: sheet.frozenColumns }) },
     dataValidations: rules,
     ...(sheet.rows.length > 0 &&

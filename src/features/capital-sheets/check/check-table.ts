@@ -129,7 +129,8 @@ export const checkTable = async (ctx: Context, file: OpenFile, given: Choices) =
     mayCreate,
     isList,
   });
-  checkTotals(entries, addends, { money: layout.money, unit: layout.unit.value ?? 'million', review });
+  if (isSettled)
+    checkTotals(entries, addends, { money: layout.money, unit: layout.unit.value ?? 'million', review });
   const open = () => proposals.filter(({ entry }) => review.stateOf(entry.row) !== 'error');
   for (const plan of [stored.medium, stored.yearly]) if (plan) await checkPlan(ctx, plan, open(), review);
   const [year, month] = [layout.year.value, layout.month.value];

@@ -72,8 +72,9 @@ const checkSigns = (entry: Entry, { layout, review }: Setup): void => {
 };
 
 const readCost = (entry: Entry, { money }: Layout) => {
-  const at = money.findIndex(({ meaning }) => meaning.role === 'totalCost');
-  return { amount: (entry.whole ?? entry).amounts[at] ?? null, column: money[at]?.column ?? 0 };
+  const { amounts } = entry.whole ?? entry;
+  const at = money.findLastIndex(({ meaning }, index) => meaning.role === 'totalCost' && amounts[index]);
+  return { amount: amounts[at] ?? null, column: money[at]?.column ?? 0 };
 };
 
 /** A stored project is never changed, because its cost follows decisions of its own. */

@@ -1,4 +1,5 @@
 // Runs the checks of plans and payments on the proposed changes, and puts each finding at its cell.
+import { SOURCE_NAMES } from '../../../kernel/capital-sources.ts';
 import { derivedId } from '../../../kernel/ids.ts';
 import type { Context } from '../../../store/context.ts';
 import { type LineInput, listProposedFindings } from '../../capital-plans/index.ts';
@@ -68,7 +69,10 @@ export const checkPlan = async (
     if (!found || ASKED_OR_PREMATURE.includes(check)) continue;
     if (check.endsWith('_medium_term') && withMedium.has(found.proposal.projectId)) continue;
     const place = { row: found.proposal.entry.row, column: found.write.column };
-    review[severity === 'refused' ? 'error' : 'warn'](place, check, message);
+    const about = SOURCE_NAMES[found.write.source];
+    const located =
+      index === null ? { vi: `${about.vi}: ${message.vi}`, en: `${about.en}: ${message.en}` } : message;
+    review[severity === 'refused' ? 'error' : 'warn'](place, check, located);
   }
 };
 

@@ -45,6 +45,7 @@ export const buildTemplateSheet = (year: number): Sheet => {
       money('advance', 'Trong đó tạm ứng', paid),
     ],
     rows: [],
+    boldRows: new Set(),
     spareRows: 200,
     frozenColumns: 1,
   };

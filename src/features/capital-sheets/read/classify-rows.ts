@@ -175,7 +175,11 @@ const markBySum = (entries: readonly Entry[], at: number, entry: Entry, { review
 /** Headings without a number are on the same level when they state the same thing. */
 const levelOf = ({ style, facets }: Entry): string =>
   style ||
-  (facets.source === 'local_budget' ? 'budget' : facets.sourceLabel ? 'source' : Object.keys(facets).join());
+  (facets.source === 'local_budget'
+    ? 'budget'
+    : facets.sourceLabel && !facets.programme
+      ? 'source'
+      : Object.keys(facets).join());
 
 /** "Tổng số; - Vốn trung ương; - Vốn xổ số" divides the total and opens no section. */
 const markSummaries = (entries: readonly Entry[]): void => {

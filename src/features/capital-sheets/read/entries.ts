@@ -66,6 +66,24 @@ const fillMerged = ({ rows, merges }: Table, columns: ReadonlySet<number>): Row[
   return [...byRow].map(([row, cells]) => ({ row, cells }));
 };
 
+const DITTO = /^(?:-?nt-?|như trên|["“”″]+|'')$/iu;
+
+/** Reads the rows in their order, because "nt" and a quotation mark repeat the cell above. */
+const createTextReader = (columns: readonly Column[]) => {
+  const above = new Map<number, string>();
+  return ({ cells }: Row): Entry['texts'] => {
+    const texts: Entry['texts'] = {};
+    for (const { column, meaning } of columns) {
+      const cell = cells.get(column);
+      if (!cell || textOf(cell) === '') continue;
+      const value = (DITTO.test(textOf(cell)) && above.get(column)) || cell.value;
+      above.set(column, value);
+      texts[meaning.role as TextRole] ??= { ...cell, value };
+    }
+    return texts;
+  };
+};
+
 type Setup = { table: Table; columns: readonly Column[]; money: readonly Column[]; readAmount: AmountReader };
 
 const readLabel = ({ ordinal: own, name }: Entry['texts'], lastLetter: string) => {
@@ -87,13 +105,10 @@ export const readEntries = ({ table, columns, money, readAmount }: Setup, scratc
   const isSigned = (row: Row, at: number) =>
     at > lastAmount && [...row.cells.values()].some((cell) => SIGNATURE.test(plainOf(cell.value)));
   const end = rows.findIndex(isSigned);
+  const readTexts = createTextReader(described);
   let lastLetter = '';
   return rows.map((row, at): Entry => {
-    const texts: Entry['texts'] = {};
-    for (const { column, meaning } of described) {
-      const cell = row.cells.get(column);
-      if (cell && textOf(cell) !== '') texts[meaning.role as TextRole] ??= cell;
-    }
+    const texts = readTexts(row);
     const { ordinal, label, style } = readLabel(texts, lastLetter);
     if (style === 'letter') lastLetter = ordinal.charAt(0);
     const cells = money.flatMap(({ column }) => row.cells.get(column) ?? []);
@@ -101,7 +116,8 @@ export const readEntries = ({ table, columns, money, readAmount }: Setup, scratc
     const isHeader =
       numbersColumns(row) ||
       (row.cells.size > 1 && [...row.cells.values()].every((cell) => headTexts.has(textOf(cell))));
-    const isBlank = label === '' && !texts.code && !cells.some(isAmountCell);
+    const isBlank =
+      label === '' && !texts.code && !cells.some((cell) => /\d/.test(cell.value) && isAmountCell(cell));
     const note = isHeader ? HEADER : end >= 0 && at >= end ? BELOW_TABLE : isBlank ? NOTHING_TO_READ : null;
     return {
       ...row,

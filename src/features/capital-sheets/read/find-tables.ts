@@ -1,10 +1,10 @@
 // Finds the tables of projects in a sheet: the text above each, its header of one or several rows, and its rows.
 import { columnName, placeOf, type SheetCell, type SheetCells } from '../../../formats/read/index.ts';
-import { findMoneyUnit, plainOf } from './labels.ts';
+import { findMoneyUnit, plainOf, readMoneyUnit } from './labels.ts';
 
 export type Row = { row: number; cells: ReadonlyMap<number, SheetCell> };
 /** `path`: the header cells above the column, from the top. */
-export type Head = { column: number; letter: string; path: string[] };
+export type Head = { column: number; letter: string; path: string[]; isHidden: boolean };
 export type Table = {
   sheet: string;
   headRow: number;
@@ -60,7 +60,8 @@ const headerRange = (rows: readonly Row[], at: number, nameColumn: number): [fir
     if (!row || hasFigures(row)) return false;
     const own = textOf(row.cells.get(nameColumn));
     const left = [...row.cells.keys()].some((column) => column < nameColumn);
-    return own === name || (own === '' && !left);
+    const hasUnits = [...row.cells.values()].some((cell) => readMoneyUnit(cell.value));
+    return own === name || (own === '' && (!left || hasUnits));
   };
   const isUpperLevel = (row: Row | undefined, next: Row | undefined) =>
     continues(row) &&
@@ -96,7 +97,14 @@ const readHeads = (header: readonly Row[], columns: readonly number[], merges: r
     }
     left = own;
     const path = own.map(textOf).filter((text, level, all) => text !== '' && text !== all[level - 1]);
-    return { column, letter: columnName(column), path };
+    const lowest = own.findLast((cell) => cell?.column === column);
+    // A hidden row of the header hides no column.
+    const isHidden =
+      Boolean(lowest?.isHidden) &&
+      header.some(
+        ({ row, cells }) => row === lowest?.row && [...cells.values()].some((cell) => !cell.isHidden),
+      );
+    return { column, letter: columnName(column), path, isHidden };
   });
 };
 

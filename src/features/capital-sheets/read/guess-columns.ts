@@ -15,6 +15,7 @@ const WHY = {
   inPeriod: { vi: 'số trong kỳ, không phải lũy kế', en: 'of one period, not cumulative' },
   otherTime: { vi: 'của năm hoặc kỳ khác', en: 'of another year or period' },
   part: { vi: '“trong đó”, không cộng', en: '“of which”, never added' },
+  hidden: { vi: 'cột bị ẩn trong tệp', en: 'hidden in the file' },
   repeated: { vi: 'đã có cột khác', en: 'another column has it' },
 } as const satisfies Record<string, Words>;
 type Why = keyof typeof WHY;
@@ -129,6 +130,7 @@ const isOfOtherTime = ({ path, meaning: { role, kind } }: Column, when: When): W
     !/luy ke|\bden\b/.test(plainOf(text))
   )
     return 'inPeriod';
+  if (cutOff && monthIn(when.year, cutOff) === null) return 'otherTime';
   if (cutOff && when.month !== null && monthIn(when.year, cutOff) !== when.month) return 'otherTime';
   const year = cutOff?.year ? null : readYear(text);
   const isCarried = kind === 'carried_over' && year !== null && year + 1 === when.year;
@@ -139,7 +141,7 @@ const isTotalHead = ({ path }: Head): boolean => /^(?:tong|cong)\b/.test(plainOf
 const isPartHead = ({ path }: Head): boolean => path.some((text) => /^trong do\b/.test(plainOf(text)));
 /** The header cells that a total shares with its parts. */
 const stemOf = (head: Head): string =>
-  `${(isTotalHead(head) ? head.path.slice(0, -1) : head.path).join('›')}›`;
+  (isTotalHead(head) ? head.path.slice(0, -1) : head.path).map((text) => `${text}›`).join('');
 const isBelow = (part: Head, whole: Head): boolean => `${part.path.join('›')}›`.startsWith(stemOf(whole));
 
 const NO_SOURCE = /\b(?:thu hoi|thanh toan|no dong|chuan bi|trong nuoc|gpmb|giai phong|xay lap|luy ke)\b/;
@@ -168,16 +170,23 @@ const relate = (column: Column, peers: readonly Column[]): Column => {
 };
 
 const keyOf = ({ meaning: { role, source, kind, isProgramme } }: Column): string =>
-  role === 'totalCost' ? role : [role, source, kind, isProgramme].join();
+  [role, source, kind, isProgramme].join();
 const isAfterAdjustment = ({ path }: Head): boolean =>
-  /\bsau (?:khi )?(?:dieu chinh|dc)\b/.test(plainOf(path.join(' ')));
+  /\bsau (?:khi )?(?:dieu chinh|dc)\b|\b(?:ke hoach|kh|tmdt|dau tu)\b[a-z\d ]* dieu chinh\b/.test(
+    plainOf(path.join(' ')).replace(/\btruoc (?:khi )?dieu chinh/, ''),
+  );
+const namesPlan = ({ path }: Head): boolean => /\b(?:ke hoach|kh)\b/.test(plainOf(path.join(' ')));
 
 const withoutRepeats = (columns: readonly Column[]): Column[] =>
   columns.map((column) => {
     if (column.meaning.role === 'ignore' || column.meaning.source === 'unknown') return column;
     const same = columns.filter((one) => keyOf(one) === keyOf(column));
-    const kept = same.find(isAfterAdjustment) ?? same[0];
-    if (!kept || kept === column) return column;
+    const isCost = column.meaning.role === 'totalCost';
+    const hasOtherCost = isCost && columns.some((one) => one !== column && one.meaning.role === 'totalCost');
+    if (hasOtherCost && column.meaning.source) return leftOut(column, 'part');
+    const kept = same.find(isAfterAdjustment) ?? same.find(namesPlan) ?? same[0];
+    // Only some projects have an adjusted cost, so the first one is read too.
+    if (!kept || kept === column || (isCost && column === same[0])) return column;
     if (
       column.meaning.role === 'planned' &&
       isAfterAdjustment(kept) &&
@@ -195,7 +204,9 @@ export const readHeaders = ({ heads, nameColumn }: Table, isMediumTerm: boolean)
     columns.push(
       head.column === nameColumn
         ? { ...head, meaning: { ...NOTHING, role: 'name' }, note: null }
-        : guessOne(head, columns.at(-1), isMediumTerm),
+        : head.isHidden
+          ? leftOut(head, 'hidden')
+          : guessOne(head, columns.at(-1), isMediumTerm),
     );
   return columns;
 };

@@ -60,7 +60,10 @@ const readMoneyFacets = (label: string): Facets => {
   const source = readOneSource(label);
   const kind = readKind(label);
   const programme = namesProgramme(label) ? readProgramme(label) : null;
-  const mayBeSource = !kind && !programme && /^(?:von|nguon)\b/.test(plainOf(label)) && !readState(label);
+  const plain = plainOf(label);
+  const isGeneral =
+    /^(?:nguon )?(?:von )?(?:ke hoach|nam|dau tu cong|trong nuoc|ngan sach nha nuoc|thuc hien)\b/.test(plain);
+  const mayBeSource = !kind && !isGeneral && (programme !== null || /^(?:von|nguon)\b/.test(plain));
   return {
     ...(source && { source }),
     ...((source || mayBeSource) && { sourceLabel: label }),

@@ -14,8 +14,7 @@ export type OpenFile = { hash: string; tables: Table[]; sheetsLeftOut: string[] 
 
 const MAX_TABLES = 100;
 const TITLE_LINES = 6;
-/** Rows beyond the limit are counted, not kept. */
-const SELECTION = { head: 0, from: 0, rows: MAX_ROWS + 1, wholeSheet: '', table: null };
+const SELECTION = { head: 0, from: 0, rows: MAX_ROWS, rowLimit: MAX_ROWS, wholeSheet: '', table: null };
 
 const refuse = (code: string, message: Words): Problem =>
   new Problem('unreadable_file', code, message, [{ field: 'file', code, message }]);
@@ -44,7 +43,7 @@ const readAllSheets = async (file: Upload): Promise<SheetCells[]> => {
     if (count > MAX_ROWS) throw new PaperError('too_many_rows', { count, limit: MAX_ROWS });
     return sheets;
   } catch (error) {
-    // The reader has a higher limit of its own, which would be the wrong one to state.
+    // The reader states its own, higher limits.
     const isLong = error instanceof Problem && ['too_many_rows', 'table_too_large'].includes(error.reason);
     if (!isLong) throw toPaperProblem(error);
     throw new Problem('too_large', 'too_many_rows', {

@@ -31,19 +31,22 @@ export const checkTotals = (
   for (const entry of addends)
     for (const parent of [null, ...entry.parents])
       if (!below.get(parent)?.push(entry)) below.set(parent, [entry]);
+  const isOpen = ({ row, cells, isInDoubt }: Entry, column: number) =>
+    review.stateOf(row) &&
+    (isInDoubt || ['asked', 'error'].includes(review.markOf(cells.get(column)?.address ?? '') ?? ''));
   for (const entry of entries) {
     if ((entry.type !== 'heading' && entry.type !== 'total') || addends.has(entry)) continue;
     // A total can close any of the sections that it is in, or the whole table.
     const scopes = entry.type === 'heading' ? [entry] : [null, ...entry.parents];
     const groups = scopes.map((scope) => below.get(scope) ?? []).filter((rows) => rows.length > 0);
-    if (groups.some((rows) => rows.some(({ row }) => review.stateOf(row)))) continue;
     for (const [at, { column }] of money.entries()) {
       const stated = entry.amounts[at] ?? null;
+      if (stated === null || groups.some((rows) => rows.some((row) => isOpen(row, column)))) continue;
       const sums = groups.map((rows) => ({
         sum: rows.reduce((sum, row) => sum + (row.amounts[at] ?? 0n), 0n),
         rows,
       }));
-      if (stated === null || sums.some(({ sum, rows }) => isNear(stated, sum, rows.length))) continue;
+      if (sums.some(({ sum, rows }) => isNear(stated, sum, rows.length))) continue;
       const [nearest] = sums.sort((a, b) => Number(abs(a.sum - stated) - abs(b.sum - stated)));
       if (!nearest) continue;
       const [own, sum, gap] = [

@@ -202,7 +202,7 @@ export async function* readSheetCells(
         sharedIndex = attributes.t === 'shared' ? attributes.si : undefined;
         open.formula = '';
       } else if (tag === 'mergeCell' && attributes.ref) merges.push(attributes.ref);
-      else if (tag === 'col' && attributes.hidden === '1')
+      else if (tag === 'col' && (attributes.hidden === '1' || attributes.hidden === 'true'))
         hiddenColumns.push([Number(attributes.min) - 1, Number(attributes.max) - 1]);
     },
     text: (data) => {

@@ -10,6 +10,8 @@ export type CellSelection = {
   /** So many filled rows from this one on are whole. */
   from: number;
   rows: number;
+  /** Ends the reading with `table_too_large` as soon as a sheet has more filled rows. */
+  rowLimit?: number;
   /** A sheet that is whole. */
   wholeSheet: string;
   /** The columns needed of a table; a row without a figure in `values` is whole, because it can name what follows. */
@@ -92,7 +94,8 @@ export async function* selectCells(
       ready.push(...selected);
     }
     row = [];
-    if (kept > MAX_KEPT_CELLS) throw new PaperError('table_too_large', { limit: MAX_KEPT_CELLS });
+    if (kept > MAX_KEPT_CELLS || filledRows > (selection?.rowLimit ?? Number.POSITIVE_INFINITY))
+      throw new PaperError('table_too_large', { limit: MAX_KEPT_CELLS });
   };
   for await (const piece of pieces) {
     if ('cells' in piece) {

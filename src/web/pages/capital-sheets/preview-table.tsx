@@ -46,8 +46,7 @@ export function PreviewTable({ preview: { columns, rows, rowCount }, view, onVie
   return (
     <>
       <Paging {...{ view, onView, rowCount }} />
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard */}
-      <section className="scroll" tabIndex={0} aria-label={t('yourTable')}>
+      <section className="scroll" aria-label={t('yourTable')}>
         <table className="data mirror sheet-table">
           <thead>
             <tr>
@@ -155,7 +154,10 @@ function Row({ row: { row, state, note, cells }, columns }: { row: PreviewRow; c
         const { text = '', value, before, mark = '' } = cells[at] ?? {};
         const shown = value === undefined || mark === 'asked' ? text : f.num(value);
         return (
-          <td key={column.letter} className={`${classOf(column)} ${mark === 'error' ? 'bad' : mark}`}>
+          <td
+            key={column.letter}
+            className={`${classOf(column)} ${mark === 'error' ? 'bad' : mark}${value === undefined ? ' text' : ''}`}
+          >
             {before !== undefined && <span className="said">{f.num(before)} →</span>}
             {value !== undefined && (state === 'new' || state === 'changed') ? <b>{shown}</b> : shown}
             {at === nameAt && (isProject || note) && (
