@@ -1,5 +1,4 @@
-// Minimum scores of the document reader on annotated documents. `practice` was used while writing the grammar;
-// `held-out` was annotated and scored first (README.md has the scores of that first reading).
+// Minimum scores of the document reader on model-labelled documents. README.md has its accuracy on unseen ones.
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import {
@@ -29,7 +28,7 @@ describe.each([
 
 describe.each([
   { folder: 'articles', values: 0.99, strict: 0.96, frames: 0.99 },
-  { folder: 'articles-held-out', values: 0.97, strict: 0.89, frames: 0.95 },
+  { folder: 'articles-held-out', values: 0.98, strict: 0.9, frames: 0.95 },
 ])('$folder', ({ folder, values, strict, frames }) => {
   const examples = load(folder);
   const score = scoreExamples(examples);

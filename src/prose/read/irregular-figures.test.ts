@@ -171,6 +171,11 @@ test.each([
     ['Diện tích rừng = 310 km2'],
   ],
   [
+    'a contribution with a short verb',
+    'Dịch vụ tăng 6%, góp 2,1 điểm phần trăm.',
+    ['Dịch vụ = 6 % yoy_pct:6 contribution_pp:2.1'],
+  ],
+  [
     'a negative contribution',
     'Khai khoáng giảm 4%, làm giảm 0,3 điểm phần trăm.',
     ['Khai khoáng = -4 % yoy_pct:-4 contribution_pp:-0.3'],
@@ -262,4 +267,9 @@ test('a shorter period after an estimate is counted, not estimated', () => {
 test('counts are read in a short text on the work of an association', () => {
   const text = 'Hội Nông dân kết nạp 140 hội viên, vận động nhân dân làm 3 km đường nông thôn.';
   expect(measuresOf(text).map((m) => m.value)).toEqual(['140', '3']);
+});
+
+test('counts are read in a short text on the work of a commune', () => {
+  const text = 'Cán bộ, công chức cả xã trồng được 60 cây xanh, khơi thông 2 km mương.';
+  expect(measuresOf(text).map((m) => m.value)).toEqual(['60', '2']);
 });

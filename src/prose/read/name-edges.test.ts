@@ -116,6 +116,21 @@ test.each([
     ['khai thác gỗ = 40000 m3'],
   ],
   [
+    'with a list that ends in a conjunction',
+    'Có 700 hộ nghèo, cận nghèo và gia đình chính sách vay vốn.',
+    ['hộ nghèo, cận nghèo và gia đình chính sách vay vốn = 700 hộ'],
+  ],
+  [
+    'without the years that it looks back on',
+    'Những năm qua sản lượng chè tăng 4%.',
+    ['sản lượng chè = 4 % yoy_pct:4'],
+  ],
+  [
+    'with those whom a service reaches',
+    'Huyện có 40 trạm, phủ cáp quang đến 96% số thôn.',
+    ['số trạm = 40 trạm', 'số thôn được phủ cáp quang = 96 %'],
+  ],
+  [
     'building is no harm',
     'Xã có 800 hộ; làm mới 2,4 km đường.',
     ['số hộ = 800 hộ', 'làm mới đường = 2.4 km'],

@@ -88,11 +88,15 @@ export function readNamed(site: Site, role: Role): number {
         name = `${happened ? '' : name} ${known && !happened ? '' : own} ${more}`.replace(/\s+/g, ' ').trim();
       to = Math.max(after.to, tail.to);
     } else if (lead.colon) to = Math.max(to, attributeEnd(items, tail.to));
-  } else if (kind === 'percent' && region.name.at(-1)?.key === 'cho' && lead.senses.length === 0) {
-    // "cấp thẻ cho 97% người dân": the share is of those it was done for
+  } else if (
+    kind === 'percent' &&
+    /^(?:cho|đến|tới)$/.test(items[lead.from - 1]?.key ?? '') &&
+    lead.senses.length === 0
+  ) {
+    // "cấp thẻ cho 97% người dân", "phủ sóng đến 99% dân số": the share is of those it was done for
     const after = nameAfter(items, tail.to);
     const whom = nameText(text, after.items);
-    if (whom !== '') name = `${whom} được ${lowerFirst(nameText(text, region.name.slice(0, -1)))}`;
+    if (whom !== '') name = `${whom} được ${lowerFirst(name.replace(/ cho$/u, ''))}`;
     to = Math.max(after.to, tail.to);
   } else if (
     (kind === 'money' || kind === 'physical' || (kind === 'percent' && isDeed(region, lead))) &&

@@ -176,6 +176,8 @@ function continuesList(items: readonly Item[], from: number, comma: number): boo
     if (i > comma + 1 && /^(?:sử|dùng|tham|biết|chấp)$/.test(item.key)) return true;
     if (item.t === 'mark') return /^[,;.()]$/.test(item.key) && i <= comma + 5;
     // "giống ngô, lúa và 390 tấn than", "hộ nghèo, gia đình chính sách với kinh phí"
+    // "hộ nghèo, cận nghèo và gia đình chính sách": the last two items of a list
+    if (item.key === 'và' && i === comma + 3 && comma - from <= 2 && isNoun(items[i + 1])) return true;
     if (item.key === 'với' || (item.key === 'và' && leadsToFigure(items, i + 1))) return i <= comma + 5;
     if (item.t === 'figure') return false;
     if (item.t === 'lex' && item.lex.cls !== 'fixed') return ['verb', 'adverb'].includes(item.lex.cls);

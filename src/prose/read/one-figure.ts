@@ -176,7 +176,9 @@ function addsToGrowth({ figure, lead, region, shared, index }: Site): boolean {
     /^(?:point|percent)$/.test(figure.unit.kind)
   )
     return shared.open?.sentence === index && /^(?:tăng|giảm)$/.test(lead.verbs[0] ?? '');
-  if (figure.unit.kind !== 'point' || !lead.verbs.includes('đóng góp')) return false;
+  if (figure.unit.kind !== 'point') return false;
+  if (region.name.length === 1 && region.name[0]?.key === 'góp') return shared.open?.sentence === index;
+  if (!lead.verbs.includes('đóng góp')) return false;
   const clause = region.name.some((x) => CLAUSE_WORDS.has(x.key) || (x.t === 'lex' && x.lex.cls === 'verb'));
   return clause && !region.semicolon && shared.open?.sentence === index;
 }

@@ -5,7 +5,7 @@ import { wordKey } from './normalise.ts';
 import type { Draft } from './site.ts';
 
 const OFFICIAL =
-  /nghị quyết|chỉ tiêu|kế hoạch|ubnd|hđnd|ủy ban|uỷ ban|đảng|tỉnh ủy|huyện ủy|thành ủy|tỷ đồng|tỉ đồng|cùng kỳ|báo cáo|grdp|kinh tế|xã hội|năm 20\d\d|giai đoạn|tổng|ngành|dân số|tỷ lệ|toàn (?:tỉnh|huyện|xã)|doanh nghiệp|hộ nghèo|sản lượng|năng suất|nông thôn|hội viên|lao động|nhân dân|trên địa bàn|%/giu;
+  /nghị quyết|chỉ tiêu|kế hoạch|ubnd|hđnd|ủy ban|uỷ ban|đảng|tỉnh ủy|huyện ủy|thành ủy|tỷ đồng|tỉ đồng|cùng kỳ|báo cáo|grdp|kinh tế|xã hội|năm 20\d\d|giai đoạn|tổng|ngành|dân số|tỷ lệ|toàn (?:tỉnh|huyện|xã)|doanh nghiệp|hộ nghèo|sản lượng|năng suất|nông thôn|hội viên|lao động|nhân dân|trên địa bàn|cán bộ|công chức|việc làm|phấn đấu|cả (?:tỉnh|huyện|xã)|kết quả|%/giu;
 const ENOUGH = 3;
 /** Text of this length is only one or two sentences. */
 const SHORT = 200;
