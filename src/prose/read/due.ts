@@ -17,14 +17,15 @@ const CITED = /(?:nghị định|nghị quyết|quyết định|thông tư|công
 
 /** `year`: the year that a day without one takes. */
 export function readDue(text: string, year: number | null): Pick<TaskFact, 'due' | 'repeats'> {
-  const repeats = repeatsIn(text);
+  const isNextYear = /năm (?:sau|kế tiếp|tiếp theo)/iu.test(text);
+  // "31/01 năm sau" names no particular year, so it holds after each one
+  const repeats = repeatsIn(text) ?? (isNextYear && !/\d{4}/.test(text) ? 'year' : undefined);
   // a day in a table needs no word before it
   const spelt = text.replace(/(?<![\d/.-])(?=\d{1,2}\/\d{1,2}(?![\d/]))/g, 'ngày ');
   const whole = `ngày ${spelt}`;
   const times: TimeMention[] = findTimes(whole, findReferences(whole)).filter(
     (time) => !(time.kind === 'day' && CITED.test(whole.slice(0, time.start))),
   );
-  const isNextYear = /năm (?:sau|kế tiếp|tiếp theo)/iu.test(text);
   completeTimes(times, year === null ? null : year + (isNextYear ? 1 : 0));
   const due = times[0]?.code;
   return { ...(due === undefined ? {} : { due }), ...(repeats === undefined ? {} : { repeats }) };
