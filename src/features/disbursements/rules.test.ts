@@ -29,13 +29,10 @@ const line = (plan: number, paid: number, fields: Partial<Line> = {}): Line => (
   paidBefore: 0n,
   isReported: true,
   lastPaidMonth: 11,
-  registered: [],
-  registeredAfter: 0n,
+  registeredThrough: null,
+  registeredInMonth: 0n,
+  registeredAfter: null,
   ...fields,
-});
-const registering = (amounts: Record<number, number>): Partial<Line> => ({
-  registered: MONTHS.map((month) => (month in amounts ? m(amounts[month]!) : null)),
-  registeredAfter: m((amounts[12] ?? 0) + (amounts[13] ?? 0)),
 });
 const toProjects = (lines: readonly Line[]): Project[] =>
   lines.map((one, index) => ({
@@ -84,7 +81,7 @@ const anyLine = fc
     line(0, 0, {
       ...fields,
       paid: ((fields.assigned + fields.added) * share) / 100n,
-      registered: MONTHS.map((month) => (month === 12 ? december : null)),
+
       registeredAfter: december,
     }),
   );
@@ -99,7 +96,10 @@ describe('amounts in đồng', () => {
     ]);
     fc.assert(
       fc.property(
-        fc.bigInt({ min: -(10n ** 21n), max: 10n ** 21n }),
+        fc.oneof(
+          fc.bigInt({ min: -(10n ** 21n), max: 10n ** 21n }),
+          fc.bigInt({ min: 10n ** 14n, max: 11n * 10n ** 14n }),
+        ),
         (dong) => toDong(toMillions(dong)) === dong,
       ),
     );
@@ -169,24 +169,24 @@ describe('the sums', () => {
   });
 
   it('forecast paid plus registered, but no more than the plan of a line', () => {
-    expect(figuresOf([line(100, 40, registering({ 12: 20, 13: 10 }))])).toMatchObject({
+    expect(figuresOf([line(100, 40, { registeredAfter: m(30) })])).toMatchObject({
       forecast: '70',
       atRisk: '30',
     });
-    expect(figuresOf([line(100, 90, registering({ 12: 50 })), line(100, 0)])).toMatchObject({
+    expect(figuresOf([line(100, 90, { registeredAfter: m(50) }), line(100, 0)])).toMatchObject({
       forecast: '100',
       atRisk: '100',
     });
   });
 
-  it('agree to the đồng by source, unit, sector and month', () => {
+  it('agree to the đồng by source, unit and sector', () => {
     fc.assert(
       fc.property(fc.array(anyLine), (lines) => {
-        const { total, bySource, byUnit, bySector, months } = summaryOf(lines);
+        const { total, bySource, byUnit, bySector } = summaryOf(lines);
         for (const rows of [bySource, byUnit, bySector])
           for (const field of ['plan', 'paid', 'forecast'] as const)
             expect(sumAmounts(rows.map((row) => row[field]))).toBe(total[field]);
-        expect(sumAmounts(months.slice(11).map(({ registered }) => registered))).toBe(total.registered);
+
         expect(sumAmounts([total.paid, total.registered, total.atRisk])).toBe(total.plan);
       }),
     );
@@ -203,10 +203,9 @@ describe('the signals', () => {
     expect(paces).toEqual(['on_track', 'warning', 'warning', 'critical']);
   });
 
-  it("use a project's own curve only when it covers every month so far", () => {
-    const everyMonth = Object.fromEntries(MONTHS.map((month) => [month, month === 11 ? 30 : 0]));
+  it("use a project's own curve where it has one", () => {
     expect(
-      assess([line(100, 30, registering(everyMonth)), line(100, 30, registering({ 11: 30 }))]),
+      assess([line(100, 30, { registeredThrough: m(30) }), line(100, 30, { registeredInMonth: m(30) })]),
     ).toMatchObject([
       { hasOwnCurve: true, pace: 'on_track' },
       { hasOwnCurve: false, pace: 'critical' },
@@ -214,7 +213,7 @@ describe('the signals', () => {
   });
 
   it('find a month below 80% of its registered amount', () => {
-    const month = { paidBefore: m(60), ...registering({ 11: 10 }) };
+    const month = { paidBefore: m(60), registeredInMonth: m(10) };
     expect([67.9, 68].map((paid) => signalsOf(line(100, paid, month)))).toEqual([['below_registered'], []]);
   });
 
@@ -363,8 +362,8 @@ describe('proposed moves', () => {
     );
 
   it('take from a line whose forecast is below 80% of its plan', () => {
-    expect(movesOf([line(200, 100, registering({ 12: 59 })), fast])).toEqual(['P0 41 P1']);
-    expect(movesOf([line(200, 100, registering({ 12: 60 })), fast])).toEqual([]);
+    expect(movesOf([line(200, 100, { registeredAfter: m(59) }), fast])).toEqual(['P0 41 P1']);
+    expect(movesOf([line(200, 100, { registeredAfter: m(60) }), fast])).toEqual([]);
   });
 
   it('leave out what is already proposed', () => {
@@ -386,7 +385,7 @@ describe('proposed moves', () => {
             moves.filter((one) => one.from.lineId === from.lineId).map(({ amount }) => amount),
           );
           const left = planOf(giver) - toDong(given);
-          expect(left >= giver.accepted && left >= giver.paid + giver.registeredAfter).toBe(true);
+          expect(left >= giver.accepted && left >= giver.paid + giver.registeredAfter!).toBe(true);
         }
       }),
     );

@@ -49,6 +49,26 @@ describe('the summary of a year', () => {
     expect(summary.counts).toMatchObject({ projects: 3, critical: 1, unreported: 1, unregistered: 1 });
   });
 
+  it('judges a project by its registered amounts only when every month so far has one', async () => {
+    const { world, line } = await reportedYear();
+    const register = async (months: number[]) => {
+      const amounts = months.map((month) => ({
+        lineId: line.road,
+        month,
+        amount: month === 11 ? '60' : '0',
+      }));
+      bodyOf(await world.call('nga', contract.registerDisbursements, { amounts }));
+      return bodyOf(await world.call('nga', contract.listDisbursementProjects, { year: 2021, q: 'DA-02' }))
+        .items;
+    };
+    expect(await register([2, 3, 4, 5, 6, 7, 8, 9, 10, 11])).toMatchObject([
+      { hasOwnCurve: false, pace: 'critical' },
+    ]);
+    expect(await register([1])).toMatchObject([
+      { hasOwnCurve: true, expectedPercent: '12', pace: 'on_track' },
+    ]);
+  });
+
   it('lists the slowest project first, and filters by words and pace', async () => {
     const { world } = await reportedYear();
     const list = async (filter: object) =>

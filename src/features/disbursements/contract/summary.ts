@@ -117,7 +117,7 @@ export const Summary = z.object({
   bySource: z.array(Figures.extend({ source: Source, undivided: Sum, programmes: Figures.nullable() })),
   byUnit: z.array(Figures.extend({ id: Id, name: z.string(), kind: z.string(), projects: z.number().int() })),
   bySector: z.array(Figures.extend({ sector: z.string().nullable(), projects: z.number().int() })),
-  /** Thirteen. `paid` and `cumulative` are null after the cut-off; there `registered` adds up to that of the total. */
+  /** Thirteen. `paid` and `cumulative` are null after the cut-off; `registered` is 0 up to it and adds up to that of the total. */
   months: z.array(
     z.object({
       month: z.number().int(),

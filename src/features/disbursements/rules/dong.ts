@@ -8,7 +8,7 @@ export type Dong = bigint;
 
 const scale = (text: DecimalString, decimals: number): bigint => {
   const point = text.indexOf('.');
-  if (point < 0) return text === '0' ? 0n : BigInt(text + '0'.repeat(decimals));
+  if (point < 0) return BigInt(text + '0'.repeat(decimals));
   return BigInt(text.slice(0, point) + text.slice(point + 1, point + 1 + decimals).padEnd(decimals, '0'));
 };
 
@@ -18,7 +18,12 @@ const unscale = (value: bigint, decimals: number): DecimalString => {
   return `${value < 0n ? '-' : ''}${digits.slice(0, -decimals)}${fraction && `.${fraction}`}`;
 };
 
-export const toDong = (millions: DecimalString): Dong => scale(millions, 6);
+/** A double holds an amount of up to nine whole digits to well within half a đồng, and is parsed much faster. */
+export const toDong = (millions: DecimalString): Dong => {
+  if (millions === '0') return 0n;
+  const value = Number(millions);
+  return Math.abs(value) < 1e9 ? BigInt(Math.round(value * 1e6)) : scale(millions, 6);
+};
 export const toMillions = (dong: Dong): DecimalString => unscale(dong, 6);
 
 export const inMillions = (amount: Dong, lang: Lang): string =>

@@ -2,7 +2,7 @@
 import type { Move } from '../contract/lines.ts';
 import { applyShare, type Dong, descending, max, min, toMillions, toShare } from './dong.ts';
 import type { Assessment } from './signals.ts';
-import { countsInRates, forecastOf, type Line, planOf } from './sums.ts';
+import { countsInRates, forecastOf, type Line, planOf, registeredTotalOf } from './sums.ts';
 
 /** Proposals are whole million đồng. */
 const STEP = 1_000_000n;
@@ -15,7 +15,7 @@ const poolOf = ({ source, programme }: Line): string => `${source} ${programme}`
 
 /** Without a registration the forecast says little, so such a project gives capital only when it is critically slow. */
 const spareOf = (line: Line, { pace }: Assessment, forecastPercent: number): Dong => {
-  const isRegistered = line.registered.some((amount) => amount !== null);
+  const isRegistered = line.registeredAfter !== null;
   const isCandidate = forecastOf(line) < applyShare(planOf(line), toShare(forecastPercent));
   return isCandidate && (isRegistered || pace === 'critical')
     ? planOf(line) - max(forecastOf(line), line.accepted)
@@ -24,7 +24,7 @@ const spareOf = (line: Line, { pace }: Assessment, forecastPercent: number): Don
 
 /** Accepted volume or registered payments above the plan. */
 const needOf = (line: Line, { pace }: Assessment): Dong =>
-  pace === 'on_track' ? max(line.accepted, line.paid + line.registeredAfter) - planOf(line) : 0n;
+  pace === 'on_track' ? max(line.accepted, registeredTotalOf(line)) - planOf(line) : 0n;
 
 const toEnd = ({ line, name }: Candidate): Move['from'] => ({
   lineId: line.id,
@@ -32,7 +32,7 @@ const toEnd = ({ line, name }: Candidate): Move['from'] => ({
   name,
   plan: toMillions(planOf(line)),
   accepted: toMillions(line.accepted),
-  forecast: toMillions(line.paid + line.registeredAfter),
+  forecast: toMillions(registeredTotalOf(line)),
 });
 
 const largestFirst = (candidates: readonly Candidate[]): Candidate[] =>

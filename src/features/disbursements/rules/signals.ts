@@ -9,7 +9,7 @@ import {
   type Schedule,
   thresholdsOf,
 } from './calendar.ts';
-import { applyShare, type Dong, min, type Share, shareOf, toMillions, toPercent, toShare } from './dong.ts';
+import { applyShare, min, type Share, shareOf, toMillions, toPercent, toShare } from './dong.ts';
 import { countsInRates, type Line, planOf, type Sums, sumLines, toFigures } from './sums.ts';
 
 export type Project = Pick<ProjectFigures, 'id' | 'code' | 'name' | 'group' | 'sector'> & {
@@ -32,17 +32,6 @@ export type Assessment = {
   isUnregistered: boolean;
 };
 
-/** Null unless every month up to the cut-off has an amount: a late registration must not erase a delay. */
-const sumOwnCurve = ({ registered }: Line, month: number): Dong | null => {
-  let sum = 0n;
-  for (let index = 0; index < month; index++) {
-    const amount = registered[index];
-    if (amount === null || amount === undefined) return null;
-    sum += amount;
-  }
-  return month ? sum : null;
-};
-
 const hasCapitalLeft = (line: Line): boolean => line.paid < planOf(line);
 
 /** What is the same for all projects at a cut-off. */
@@ -53,7 +42,6 @@ const prepareLimits = ({ year, month, today, schedule }: CutOff) => {
   const cutOffOn = monthEndsOn(year, month);
   const asOf = today < cutOffOn ? today : cutOffOn;
   return {
-    month,
     curve: toShare(schedule.curve[month - 1] ?? '0'),
     warning: toShare(thresholds.warningPoints),
     critical: toShare(thresholds.criticalPoints),
@@ -78,7 +66,7 @@ const listPaymentSignals = (lines: readonly Line[], sums: Sums, limits: Limits):
   let registered = 0n;
   let lastPaidMonth = 0;
   for (const line of lines) {
-    registered += line.registered[limits.month - 1] ?? 0n;
+    registered += line.registeredInMonth;
     lastPaidMonth = Math.max(lastPaidMonth, line.lastPaidMonth);
   }
   const signals: Signal[] = [];
@@ -102,7 +90,7 @@ const assessProject = (project: Project, limits: Limits): Assessment => {
   let due = 0n;
   let hasOwnCurve = false;
   for (const line of lines) {
-    const own = sumOwnCurve(line, limits.month);
+    const own = line.registeredThrough;
     hasOwnCurve ||= own !== null;
     due += own === null ? planOf(line) * limits.curve : min(own, planOf(line)) * 1_000_000n;
   }
@@ -116,9 +104,7 @@ const assessProject = (project: Project, limits: Limits): Assessment => {
   if (isUnreported && limits.isReportDue) signals.push('no_report');
   if (project.lines.some((line) => line.paid < line.paidBefore)) signals.push('negative_change');
   if (open.some(limits.isEnding)) signals.push('carry_over_ending');
-  const isUnregistered =
-    sums.paid < plan &&
-    !lines.some((line) => line.registered.findLastIndex((one) => one !== null) >= limits.month);
+  const isUnregistered = sums.paid < plan && lines.every((line) => line.registeredAfter === null);
   return { project, sums, expected, behind, hasOwnCurve, pace, signals, isUnreported, isUnregistered };
 };
 

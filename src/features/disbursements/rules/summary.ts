@@ -1,11 +1,21 @@
 // The sums of a year by source, unit, sector, kind and month.
+import { sumAmounts } from '../../../kernel/money.ts';
 import { firstOf } from '../../../kernel/must-get.ts';
 import { BUDGET_OF, CAPITAL_KINDS, SOURCES, type Source } from '../../capital-plans/contract.ts';
 import { SIGNALS, type Signal, type Summary } from '../contract/summary.ts';
 import { carryOverEndsOn, deadlinesOf, MONTHS, monthEndsOn, reportDueOn, thresholdsOf } from './calendar.ts';
 import { type Dong, descending, min, toDong, toMillions } from './dong.ts';
 import type { Assessment, CutOff, Project } from './signals.ts';
-import { countsInRates, figuresOf, forecastOf, type Line, planOf, sumLines, toFigures } from './sums.ts';
+import {
+  addSums,
+  countsInRates,
+  figuresOf,
+  type Line,
+  planOf,
+  type Sums,
+  sumLines,
+  toFigures,
+} from './sums.ts';
 
 export type Decided = { source: Source; assigned: Dong; added: Dong };
 
@@ -21,7 +31,7 @@ export type YearData = CutOff & {
 /** The decided totals are the denominators where they are recorded. */
 const sumSources = (lines: readonly Line[], decided: readonly Decided[]) => {
   const bySource = Map.groupBy(lines, (line) => line.source);
-  const total = sumLines([]);
+  const parts: Sums[] = [];
   let totalUndivided = 0n;
   const rows = SOURCES.flatMap((source) => {
     const own = bySource.get(source) ?? [];
@@ -32,7 +42,7 @@ const sumSources = (lines: readonly Line[], decided: readonly Decided[]) => {
       ? { ...divided, assigned: stated.assigned, added: stated.added, adjusted: 0n }
       : divided;
     const undivided = planOf(sums) - planOf(divided);
-    for (const key of Object.keys(total) as (keyof typeof total)[]) total[key] += sums[key];
+    parts.push(sums);
     totalUndivided += undivided;
     const programmes = own.filter((line) => line.programme);
     return {
@@ -42,65 +52,57 @@ const sumSources = (lines: readonly Line[], decided: readonly Decided[]) => {
       programmes: programmes.length ? figuresOf(programmes) : null,
     };
   });
-  return { bySource: rows, total: { ...toFigures(total), undivided: toMillions(totalUndivided) } };
+  return { bySource: rows, total: { ...toFigures(addSums(parts)), undivided: toMillions(totalUndivided) } };
 };
 
 /** Largest plan first. */
-const sumGroups = <Key>(projects: readonly Project[], keyOf: (project: Project) => Key) =>
-  [...Map.groupBy(projects, keyOf).values()]
-    .map((group) => ({ group, sums: sumLines(group.flatMap(({ lines }) => lines).filter(countsInRates)) }))
+const sumGroups = <Key>(assessments: readonly Assessment[], keyOf: (project: Project) => Key) =>
+  [...Map.groupBy(assessments, ({ project }) => keyOf(project)).values()]
+    .map((group) => ({ group, sums: addSums(group.map(({ sums }) => sums)) }))
     .sort((a, b) => descending(planOf(a.sums), planOf(b.sums)))
     .map(({ group, sums }) => ({
-      first: firstOf(group),
+      first: firstOf(group).project,
       figures: { ...toFigures(sums), projects: group.length },
     }));
 
-export const sumKinds = (all: readonly Line[]): Summary['byKind'] => {
+const sumKinds = (all: readonly Line[]): Summary['byKind'] => {
   const lines = all.filter((line) => BUDGET_OF[line.source]);
   const sum = (some: readonly Line[]) => {
     const { plan, paid } = figuresOf(some);
     return { plan, paid };
   };
+  const byKind = Map.groupBy(lines, ({ kind }) => kind);
+  const cells = CAPITAL_KINDS.flatMap((kind) => {
+    const byBudget = Map.groupBy(byKind.get(kind) ?? [], ({ source }) => BUDGET_OF[source]);
+    return (['central', 'local'] as const).map((budget) => ({
+      kind,
+      budget,
+      ...sum(byBudget.get(budget) ?? []),
+    }));
+  });
   const programmes = sum(lines.filter((line) => line.programme));
   return {
-    cells: CAPITAL_KINDS.flatMap((kind) =>
-      (['central', 'local'] as const).map((budget) => ({
-        kind,
-        budget,
-        ...sum(lines.filter((line) => line.kind === kind && BUDGET_OF[line.source] === budget)),
-      })),
-    ),
-    ...sum(lines),
+    cells,
+    plan: sumAmounts(cells.map(({ plan }) => plan)),
+    paid: sumAmounts(cells.map(({ paid }) => paid)),
     programmePlan: programmes.plan,
     programmePaid: programmes.paid,
   };
 };
 
-const sumMonths = (
-  lines: readonly Line[],
-  cumulative: readonly Dong[],
-  cutOff: CutOff,
-): Summary['months'] => {
-  const registered = MONTHS.map(() => 0n);
-  for (const line of lines) {
-    let left = forecastOf(line) - line.paid;
-    for (let index = 0; index < line.registered.length; index++) {
-      let amount = line.registered[index] ?? 0n;
-      if (index >= cutOff.month) {
-        amount = min(amount, left);
-        left -= amount;
-      }
-      registered[index] = (registered[index] ?? 0n) + amount;
-    }
-  }
+/** What is registered above the plans of lines cannot be paid, and is taken off the last months. */
+const listMonths = (sums: readonly Dong[], registered: Dong, cutOff: CutOff): Summary['months'] => {
+  let left = registered;
   return MONTHS.map((month) => {
-    const paid = cumulative[month - 1] ?? 0n;
+    const sum = sums[month - 1] ?? 0n;
     const isPast = month <= cutOff.month;
+    const payable = isPast ? 0n : min(sum, left);
+    left -= payable;
     return {
       month,
-      paid: isPast ? toMillions(paid - (cumulative[month - 2] ?? 0n)) : null,
-      cumulative: isPast ? toMillions(paid) : null,
-      registered: toMillions(registered[month - 1] ?? 0n),
+      paid: isPast ? toMillions(sum - (sums[month - 2] ?? 0n)) : null,
+      cumulative: isPast ? toMillions(sum) : null,
+      registered: toMillions(payable),
       expectedPercent: cutOff.schedule.curve[month - 1] ?? '100',
     };
   });
@@ -120,14 +122,16 @@ const countProjects = (assessments: readonly Assessment[]): Summary['counts'] =>
   };
 };
 
-/** `cumulative` holds the payments up to each month of the lines that count in the rates. */
+/** `months`: the cumulative payments up to the cut-off, then the registered amounts. */
 export const summarise = (
   data: YearData,
   assessments: readonly Assessment[],
-  cumulative: readonly Dong[],
+  months: readonly Dong[],
 ): Summary => {
   const { year, month, projects } = data;
-  const all = projects.flatMap(({ lines }) => lines);
+  // Several times faster than flatMap.
+  const all: Line[] = [];
+  for (const project of projects) all.push(...project.lines);
   const lines = all.filter(countsInRates);
   const { total, bySource } = sumSources(lines, data.decided);
   const deadlines = deadlinesOf(year).value;
@@ -152,15 +156,15 @@ export const summarise = (
     ownRevenue: figuresOf(all.filter((line) => !BUDGET_OF[line.source])),
     byKind: sumKinds(all),
     bySource,
-    byUnit: sumGroups(projects, ({ unit }) => unit.id).map(({ first, figures }) => ({
+    byUnit: sumGroups(assessments, ({ unit }) => unit.id).map(({ first, figures }) => ({
       ...first.unit,
       ...figures,
     })),
-    bySector: sumGroups(projects, ({ sector }) => sector).map(({ first, figures }) => ({
+    bySector: sumGroups(assessments, ({ sector }) => sector).map(({ first, figures }) => ({
       sector: first.sector,
       ...figures,
     })),
-    months: sumMonths(lines, cumulative, data),
+    months: listMonths(months, toDong(total.registered), data),
     thresholds: {
       ...basis,
       warningPoints: thresholds.warningPoints,

@@ -1,10 +1,5 @@
 // Sums and rates. Every group rate is a sum divided by a sum, never a mean of rates.
-import {
-  BUDGET_OF,
-  type CapitalKind,
-  type NationalProgramme,
-  type Source,
-} from '../../capital-plans/contract.ts';
+import type { CapitalKind, NationalProgramme, Source } from '../../capital-plans/contract.ts';
 import type { Figures, Rate } from '../contract/summary.ts';
 import { type Dong, max, min, shareOf, toMillions, toPercent } from './dong.ts';
 
@@ -28,21 +23,24 @@ export type Line = {
   isReported: boolean;
   /** The month in which `paid` was reached; 0 while nothing is paid. */
   lastPaidMonth: number;
-  /** By month, from January; empty when nothing is registered. */
-  registered: readonly (Dong | null)[];
-  /** For the months after the cut-off. */
-  registeredAfter: Dong;
+  /** Null unless every month up to the cut-off has an amount: a late registration must not erase a delay. */
+  registeredThrough: Dong | null;
+  registeredInMonth: Dong;
+  /** For the months after the cut-off; null when none of them has an amount. */
+  registeredAfter: Dong | null;
 };
 
 export const planOf = (line: Pick<Line, 'assigned' | 'added' | 'adjusted'>): Dong =>
   line.assigned + line.added + line.adjusted;
 
 export const countsInRates = ({ kind, source }: Pick<Line, 'kind' | 'source'>): boolean =>
-  kind === 'current' && BUDGET_OF[source] !== null;
+  kind === 'current' && source !== 'own_revenue';
 
-/** Paid and registered for the remaining months; nothing can be paid above the plan. */
-export const forecastOf = (line: Line): Dong =>
-  max(line.paid, min(planOf(line), line.paid + line.registeredAfter));
+/** Paid, and registered for the remaining months. */
+export const registeredTotalOf = (line: Line): Dong => line.paid + (line.registeredAfter ?? 0n);
+
+/** Nothing can be paid above the plan. */
+export const forecastOf = (line: Line): Dong => max(line.paid, min(planOf(line), registeredTotalOf(line)));
 
 export type Sums = Pick<
   Line,
@@ -51,29 +49,36 @@ export type Sums = Pick<
   forecast: Dong;
 };
 
-export const sumLines = (lines: readonly Line[]): Sums => {
-  const sums = {
-    assigned: 0n,
-    added: 0n,
-    adjusted: 0n,
-    accepted: 0n,
-    paid: 0n,
-    advance: 0n,
-    paidBefore: 0n,
-    forecast: 0n,
-  };
-  for (const line of lines) {
-    sums.assigned += line.assigned;
-    sums.added += line.added;
-    sums.adjusted += line.adjusted;
-    sums.accepted += line.accepted;
-    sums.paid += line.paid;
-    sums.advance += line.advance;
-    sums.paidBefore += line.paidBefore;
-    sums.forecast += forecastOf(line);
-  }
-  return sums;
+const addTwo = (a: Sums, b: Sums): Sums => ({
+  assigned: a.assigned + b.assigned,
+  added: a.added + b.added,
+  adjusted: a.adjusted + b.adjusted,
+  accepted: a.accepted + b.accepted,
+  paid: a.paid + b.paid,
+  advance: a.advance + b.advance,
+  paidBefore: a.paidBefore + b.paidBefore,
+  forecast: a.forecast + b.forecast,
+});
+
+const NO_SUMS: Sums = {
+  assigned: 0n,
+  added: 0n,
+  adjusted: 0n,
+  accepted: 0n,
+  paid: 0n,
+  advance: 0n,
+  paidBefore: 0n,
+  forecast: 0n,
 };
+
+export const addSums = (parts: readonly Sums[]): Sums => (parts.length ? parts.reduce(addTwo) : NO_SUMS);
+
+const toSums = (line: Line): Sums => {
+  const { assigned, added, adjusted, accepted, paid, advance, paidBefore } = line;
+  return { assigned, added, adjusted, accepted, paid, advance, paidBefore, forecast: forecastOf(line) };
+};
+
+export const sumLines = (lines: readonly Line[]): Sums => addSums(lines.map(toSums));
 
 const toRate = (paid: Dong, base: Dong, noRateReason: Rate['noRateReason']): Rate =>
   base > 0n

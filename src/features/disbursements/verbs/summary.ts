@@ -3,7 +3,8 @@ import { fold } from '../../../kernel/folding.ts';
 import type { Context } from '../../../store/context.ts';
 import type { Verb } from '../../slice.ts';
 import type { contract, ProjectFigures, Summary } from '../contract.ts';
-import { selectCumulative, selectYear } from '../queries/year.ts';
+import { selectYear } from '../queries/year.ts';
+import { selectMonthSums } from '../queries/year-lines.ts';
 import { descending } from '../rules/dong.ts';
 import { type Assessment, assessProjects, rateOf, toProjectFigures } from '../rules/signals.ts';
 import { summarise } from '../rules/summary.ts';
@@ -31,8 +32,8 @@ const sortProjects = (assessments: readonly Assessment[], order: Order): Assessm
 const assessYear = async (ctx: Context, cutOff: CutOff) => {
   const data = await selectYear(ctx, cutOff);
   const assessments = assessProjects(data.projects, data);
-  const cumulative = data.planId ? await selectCumulative(ctx, data.planId) : [];
-  return { assessments, summary: summarise(data, assessments, cumulative) };
+  const months = data.planId ? await selectMonthSums(ctx, data.planId, data.month) : [];
+  return { assessments, summary: summarise(data, assessments, months) };
 };
 
 export const getDisbursementSummary: Verb<typeof contract.getDisbursementSummary> = async (ctx, cutOff) =>
