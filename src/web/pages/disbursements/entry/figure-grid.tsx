@@ -164,7 +164,8 @@ function FigureRows({ line, notation, draft, isReadOnly, onFill, onHistory }: Ro
         <th scope="row">
           {line.project.name}
           <small>
-            {line.project.code} · {nameCapital(line, f.lang)}{' '}
+            {line.project.code} · {nameCapital(line, f.lang)}
+            {line.reportedMonth > 0 && ' · '}
             {line.reportedMonth > 0 && (
               <button
                 type="button"
@@ -186,7 +187,8 @@ function FigureRows({ line, notation, draft, isReadOnly, onFill, onHistory }: Ro
               label={`${t(field)}: ${name}`}
               column={column}
               value={typed[field] ?? (line.current ? showAmount(line.current[field], notation) : '')}
-              isChanged={typed[field] !== undefined}
+              placeholder={line.current ? showAmount(line.current[field], notation) : undefined}
+              isChanged={Boolean(typed[field])}
               isReadOnly={isReadOnly}
               error={errorOf(field)}
               hint={t('before', { amount: showAmount(line.before[field], notation) })}

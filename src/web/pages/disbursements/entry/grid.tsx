@@ -51,11 +51,14 @@ type CellProps = {
   isReadOnly: boolean;
   error: string | undefined;
   hint?: string | undefined;
+  /** The figure that stays when the cell is left empty. */
+  placeholder?: string | undefined;
   /** The typed text as a block of one cell, or a pasted block that begins at this cell. */
   onFill: (block: string[][]) => void;
 };
 
-export function AmountCell({ label, column, value, isChanged, isReadOnly, error, hint, onFill }: CellProps) {
+export function AmountCell(props: CellProps) {
+  const { label, column, value, isChanged, isReadOnly, error, hint, placeholder, onFill } = props;
   const id = useId();
   const paste = (event: React.ClipboardEvent) => {
     const text = event.clipboardData.getData('text/plain');
@@ -77,6 +80,7 @@ export function AmountCell({ label, column, value, isChanged, isReadOnly, error,
         data-column={column}
         readOnly={isReadOnly}
         value={value}
+        placeholder={placeholder}
         onChange={(event) => onFill([[event.currentTarget.value]])}
         onFocus={(event) => event.currentTarget.select()}
         onKeyDown={(event) => moveFocus(event, column)}

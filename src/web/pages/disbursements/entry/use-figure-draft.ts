@@ -57,7 +57,7 @@ const hasAmount = ({ typed }: LineDraft): boolean => FIELDS.some((field) => type
 const afterSaving = (drafts: Drafts, sent: Drafts, findings: Record<string, Finding[]>): Drafts =>
   Object.fromEntries(
     Object.entries(drafts).flatMap(([id, draft]) => {
-      if (!sent[id]) return [[id, draft]];
+      if (!sent[id]) return hasAmount(draft) ? [[id, draft]] : [];
       if (!findings[id] && draft === sent[id]) return [];
       const isNewer = !findings[id] || findings[id].some(({ code }) => code === 'changed_meanwhile');
       return [[id, isNewer ? { ...draft, version: undefined } : draft]];

@@ -80,7 +80,7 @@ function RateTable({ summary, view, onPick }: Props & { view: Exclude<View, 'kin
             <th scope="col" className="num">
               {t('plan')}
             </th>
-            <th scope="col" className="num">
+            <th scope="col" className="num wide">
               {t('paid')}
             </th>
             <th scope="col" className="wide">
@@ -154,7 +154,7 @@ function FigureRow({ figures, scale, className, children }: RowProps) {
     <tr className={className}>
       <th scope="row">{children}</th>
       <td className="num">{m.billions(figures.plan)}</td>
-      <td className="num">{m.billions(figures.paid)}</td>
+      <td className="num wide">{m.billions(figures.paid)}</td>
       <td className="wide bar-cell">
         {scale && (
           <MoneyBar scale={scale} paid={figures.paid} planned={figures.registered} short={figures.atRisk} />

@@ -22,6 +22,9 @@ export function MonthChart({ summary }: { summary: Summary }) {
   const top = Math.max(1e-6, Number(needed), ...bars.map(({ amount }) => Number(amount)));
   const height = (amount: string) => `${Math.max(0, (100 * Number(amount)) / top)}%`;
   const short = (amount: string) => formatBillions(amount, m.lang, top < 20_000 ? 1 : 0);
+  // Long numbers fit above every second bar only.
+  const hasLabel = (of: number) =>
+    bars.every(({ amount }) => short(amount).length < 4) || (of - month) % 2 === 0;
   const times = needed && best > 0 ? Number(needed) / best : 0;
   const figures = bars.map(
     (one) =>
@@ -36,18 +39,14 @@ export function MonthChart({ summary }: { summary: Summary }) {
           {times >= 1.05 ? t('timesBest', { times: m.num(times.toFixed(1)) }) : '.'}
         </p>
       )}
-      <div
-        className={top >= 1e6 ? 'month-chart long' : 'month-chart'}
-        role="img"
-        aria-label={figures.join('; ')}
-      >
+      <div className="month-chart" role="img" aria-label={figures.join('; ')}>
         {bars.map((one) => (
-          <div key={one.month}>
+          <div key={one.month} title={figures[one.month - 1]}>
             <i
               className={one.paid === null ? 'money-planned' : 'money-paid'}
               style={{ height: height(one.amount) }}
             >
-              {one.amount !== '0' && <b>{short(one.amount)}</b>}
+              {one.amount !== '0' && hasLabel(one.month) && <b>{short(one.amount)}</b>}
             </i>
             <small>{one.month === 13 ? `1/${String(year + 1).slice(2)}` : one.month}</small>
           </div>

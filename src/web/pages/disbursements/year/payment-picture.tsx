@@ -3,6 +3,7 @@
 import type { Rate, Summary } from '../../../../features/disbursements/contract.ts';
 import { formatMonth } from '../../../../features/disbursements/rules.ts';
 import { decimal } from '../../../../kernel/decimal.ts';
+import { MoneyLegend } from '../../../components/money-bar.tsx';
 import { useWords } from '../../../i18n.ts';
 import { isPositive, subtract, useMoney } from '../use-money.ts';
 import { words } from '../words.ts';
@@ -56,6 +57,11 @@ export function PaymentPicture({ summary }: Props) {
           }
         />
       </div>
+      {summary.month > 0 && (
+        <div className="narrow">
+          <MoneyLegend paid={t('legendPaid')} planned={t('legendRegistered')} short={t('legendAtRisk')} />
+        </div>
+      )}
       <Notes summary={summary} />
     </section>
   );
@@ -131,7 +137,12 @@ function Ruler({ name, rate, sum, total, at }: RulerProps) {
           <div className="payment-scale" aria-hidden="true">
             <u style={{ width: `${end}%` }} />
             <i className="money-paid" style={{ width: `${paid}%` }} />
-            <small style={end > 30 ? { right: `${100 - end}%` } : { left: `${end}%` }}>100%</small>
+            <small
+              className={end > 86 ? 'below' : undefined}
+              style={end > 86 ? { right: `${100 - end}%` } : { left: `${end}%` }}
+            >
+              100%
+            </small>
           </div>
         </>
       )}

@@ -29,7 +29,7 @@ export type ListFilter = Pick<
 >;
 type Props = { summary: Summary; filter: ListFilter; onFilter: (filter: ListFilter) => void };
 
-const PAGE_SIZE = 15;
+const PAGE_SIZE = 10;
 
 export function ProjectList({
   summary,
@@ -167,6 +167,7 @@ function ProjectTable({ projects }: { projects: ProjectFigures[] }) {
   return (
     <DataTable
       caption={t('projectTable')}
+      className="all-projects"
       rows={projects}
       rowKey={({ id }) => id}
       columns={[

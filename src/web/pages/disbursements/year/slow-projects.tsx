@@ -77,7 +77,9 @@ function SlowTable({ summary }: { summary: Summary }) {
       key: 'behind',
       head: t('behind'),
       numeric: true,
-      cell: (project) => <b className="nowrap">{t('points', { count: wholePoints(project) })}</b>,
+      cell: (project) => (
+        <b className={`nowrap pace-${project.pace}`}>{t('points', { count: wholePoints(project) })}</b>
+      ),
     },
     {
       key: 'obstacle',
