@@ -89,7 +89,9 @@ const listWorkloads = ({ call }: World, store: Store, size: number): Workload[] 
     {
       name: 'lines of a plan',
       read: async ({ planId, offset }) =>
-        bodyOf(await call('nga', plans.searchCapitalLines, { id: planId, offset, limit: 50 })).count,
+        bodyOf(
+          await call('nga', plans.searchCapitalLines, { id: planId, page: 1 + Math.floor(offset / 100) }),
+        ).count,
       expected: () => lines,
     },
     {

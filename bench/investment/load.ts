@@ -32,9 +32,7 @@ const insertProjects = async ({ db }: Store, body: string, count: number): Promi
     select ${body}::uuid, gen_random_uuid(), r.code, r.name, folded, 'public_investment', u.id,
       'c', (array['economy', 'education', 'health', 'environment'])[1 + n % 4], 400000, 'building', now()
     from jsonb_to_recordset(${JSON.stringify(rows)}::text::jsonb) as r (n integer, code text, name text, folded text)
-    join org_unit u on u.code = 'X' || 1 + n % ${UNITS}::integer`.execute(
-    db,
-  );
+    join org_unit u on u.code = 'X' || 1 + n % ${UNITS}::integer`.execute(db);
   await sql`
     insert into project_milestone (body_id, id, project_id, ordinal, name, planned_on, actual_on)
     select body_id, gen_random_uuid(), id, k, 'Mốc ' || k, current_date + (k - 2) * 200 + hashtext(code) % 90,
