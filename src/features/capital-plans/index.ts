@@ -7,6 +7,7 @@ export type { CapitalLine, LineInput, PlanHead, PlanKind } from './contract/plan
 export {
   BUDGET_OF,
   CAPITAL_KIND_NAMES,
+  CAPITAL_KINDS,
   type CapitalKind,
   NATIONAL_PROGRAMME_NAMES,
   type NationalProgramme,

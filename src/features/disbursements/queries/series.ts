@@ -4,7 +4,7 @@ import { itemAt } from '../../../kernel/must-get.ts';
 import type { Context } from '../../../store/context.ts';
 import { json } from '../../../store/json.ts';
 import type { Database } from '../../../store/tables.ts';
-import type { CapitalKind } from '../../capital-plans/contract.ts';
+import type { CapitalKind } from '../../capital-plans/index.ts';
 import { MONTHS } from '../rules/calendar.ts';
 import { type Dong, toDong, toMillions } from '../rules/dong.ts';
 import { type Change, EMPTY_SERIES, type MonthFigures, type ReportedLine } from '../rules/findings.ts';

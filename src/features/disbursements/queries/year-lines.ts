@@ -2,7 +2,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import { mustGet } from '../../../kernel/must-get.ts';
 import type { Context } from '../../../store/context.ts';
-import { CAPITAL_KINDS, SOURCES, type Source } from '../../capital-plans/contract.ts';
+import { CAPITAL_KINDS, SOURCES, type Source } from '../../capital-plans/index.ts';
 import { visibleProject } from '../../projects/index.ts';
 import { MONTHS } from '../rules/calendar.ts';
 import { type Dong, toDong } from '../rules/dong.ts';

@@ -4,7 +4,7 @@ import { localDay } from '../../../kernel/format.ts';
 import { notFound } from '../../../kernel/problem.ts';
 import type { Context } from '../../../store/context.ts';
 import type { Database } from '../../../store/tables.ts';
-import type { Source } from '../../capital-plans/contract.ts';
+import type { Source } from '../../capital-plans/index.ts';
 import { seesAllProjects } from '../../capital-plans/index.ts';
 import { DEFAULT_SCHEDULE, type Schedule } from '../rules/calendar.ts';
 import { toDong } from '../rules/dong.ts';

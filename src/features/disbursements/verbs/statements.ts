@@ -2,7 +2,7 @@ import { localDay } from '../../../kernel/format.ts';
 import { invalidField, notFound, ruleBroken } from '../../../kernel/problem.ts';
 import type { Context } from '../../../store/context.ts';
 import { json } from '../../../store/json.ts';
-import { BUDGET_OF, SOURCES } from '../../capital-plans/contract.ts';
+import { BUDGET_OF, SOURCES } from '../../capital-plans/index.ts';
 import { getDocumentRef, readerOf, refuseSecretWords } from '../../documents/index.ts';
 import type { Verb } from '../../slice.ts';
 import { BUDGET_NAMES, type ControlTotal, type contract } from '../contract.ts';
