@@ -62,6 +62,8 @@ describe('the steering group', () => {
       await conclusions.getByLabel('Thời hạn').fill('20/12/2098');
       await press(page, 'Ghi kết luận');
       await conclusions.getByRole('link', { name: 'Sở Tài chính · trước 20/12/2098' }).waitFor();
+      // The top bar would cover a button of the scrolled page.
+      await page.evaluate(() => window.scrollTo(0, 0));
       await expectUsable(page);
       await press(page, 'Kết thúc họp');
       await page.getByText(/số liệu chốt ngày/).waitFor();

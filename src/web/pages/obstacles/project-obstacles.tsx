@@ -3,6 +3,7 @@ import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { CAUSE_NAMES, contract, type Obstacle } from '../../../features/obstacles/contract.ts';
 import { Dialog } from '../../components/dialog.tsx';
+import { Ill } from '../../components/num.tsx';
 import { Await } from '../../components/states.tsx';
 import { useFormat } from '../../format.ts';
 import { useWords } from '../../i18n.ts';
@@ -55,7 +56,9 @@ function OpenObstacle({ obstacle, mayChange }: { obstacle: Obstacle; mayChange: 
     <div className="stack tight">
       <h2>{t('titleOf', { cause: CAUSE_NAMES[obstacle.cause][f.lang].toLowerCase() })}</h2>
       <div>
-        <div>{obstacle.text}</div>
+        <div>
+          {obstacle.text} {obstacle.illustrative && <Ill />}
+        </div>
         <div className="small muted">
           {t('since', { day: f.day(obstacle.sinceOn) })} ·{' '}
           {task && (

@@ -1,5 +1,6 @@
 // The tables that a meeting goes through: slow projects, obstacles and proposed moves of capital.
 import { Link } from '@tanstack/react-router';
+import { useState } from 'react';
 import { SOURCE_NAMES } from '../../../features/capital-plans/contract.ts';
 import { CAUSE_NAMES, type Obstacle } from '../../../features/obstacles/contract.ts';
 import type { Briefing, SlowProject } from '../../../features/steering/contract.ts';
@@ -14,11 +15,22 @@ import { ObstacleActions } from '../obstacles/obstacle-actions.tsx';
 import { ObstacleDue } from '../obstacles/obstacle-due.tsx';
 import { words } from './words.ts';
 
-function Title({ text, note }: { text: string; note?: string | false }) {
+const SHOWN_AT_FIRST = 15;
+
+function Title({
+  text,
+  note,
+  children,
+}: {
+  text: string;
+  note?: string | false;
+  children?: React.ReactNode;
+}) {
   return (
     <div className="steering-title">
       <h2>{text}</h2>
       {note && <span className="small muted">{note}</span>}
+      {children}
     </div>
   );
 }
@@ -63,15 +75,23 @@ function PaidOfPlan({ project: { paid, plan, percent, expectedPercent } }: { pro
 export function SlowProjects({ briefing: { slow, slowCount, projectCount } }: { briefing: Briefing }) {
   const t = useWords(words);
   const f = useFormat();
+  const [limit, setLimit] = useState(SHOWN_AT_FIRST);
+  const shown = slow.slice(0, limit);
   if (slow.length === 0) return <Title text={t('noSlow')} />;
   const title = t('slow', { slow: slowCount, all: projectCount });
   return (
     <>
-      <Title text={title} note={slowCount > slow.length && t('slowest', { count: slow.length })} />
+      <Title text={title} note={slowCount > shown.length && t('slowest', { count: shown.length })}>
+        {slow.length > limit && (
+          <button type="button" className="linkish no-print" onClick={() => setLimit(slow.length)}>
+            {t('showAll', { count: slow.length })}
+          </button>
+        )}
+      </Title>
       <DataTable
         caption={title}
         className="steering-slow"
-        rows={slow}
+        rows={shown}
         rowKey={({ id }) => id}
         groupOf={({ pace }) => t(pace === 'critical' ? 'critical' : 'warning')}
         columns={[

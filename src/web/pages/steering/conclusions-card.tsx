@@ -100,7 +100,7 @@ function AddForm({ meeting: { id, briefing } }: { meeting: Meeting }) {
       />
       <CheckField label={t('isTask')} {...form.field('isTask')} />
       {isTask && (
-        <div className="cols two">
+        <div className="cols">
           <SelectField label={t('leadUnit')} options={units} searchable required {...field('leadUnitId')} />
           <DayField label={t('due')} required {...field('deadline')} />
           <SelectField

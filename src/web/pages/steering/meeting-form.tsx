@@ -1,6 +1,8 @@
 // The forms that plan, change and reopen a meeting.
 import { Button } from '@mantine/core';
+import { useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
+import { contract as disbursements } from '../../../features/disbursements/contract.ts';
 import { formatMonth, lastEndedMonth, MONTHS } from '../../../features/disbursements/rules.ts';
 import {
   contract,
@@ -18,10 +20,10 @@ import {
   TextField,
 } from '../../components/fields.tsx';
 import { Form } from '../../components/form.tsx';
+import { Await } from '../../components/states.tsx';
 import { useWords } from '../../i18n.ts';
-import { useWrite } from '../../use-endpoint.ts';
+import { useRead, useWrite } from '../../use-endpoint.ts';
 import { type FormState, useForm } from '../../use-form.ts';
-import { useChosenYear } from '../../use-overview.ts';
 import { words } from './words.ts';
 
 type Fields = Record<
@@ -73,12 +75,22 @@ function MeetingFields({ form: { field, fields, problem } }: { form: FormState<F
   );
 }
 
-export function PlanMeetingForm({ group, onCancel }: { group: Group | null; onCancel: () => void }) {
+type PlanProps = { group: Group | null; onCancel: () => void };
+
+/** Starts with the latest month that has figures. */
+export function PlanMeetingForm({ year, ...props }: PlanProps & { year: number }) {
+  const summary = useRead(disbursements.getDisbursementSummary, { year });
+  return (
+    <Await query={summary}>
+      {({ latestMonth }) => <PlanForm {...props} year={year} month={latestMonth} />}
+    </Await>
+  );
+}
+
+function PlanForm({ group, onCancel, year, month }: PlanProps & { year: number; month: number }) {
   const t = useWords(words);
   const navigate = useNavigate();
   const today = localDay(new Date().toISOString());
-  const thisYear = Number(today.slice(0, 4));
-  const year = useChosenYear() ?? (lastEndedMonth(thisYear, today) > 0 ? thisYear : thisYear - 1);
   const head = group?.members.find(({ role }) => role === 'head');
   const form = useForm<Fields>({
     draft: 'steering.meeting.new',
@@ -88,7 +100,7 @@ export function PlanMeetingForm({ group, onCancel }: { group: Group | null; onCa
       startsAt: '',
       place: '',
       year,
-      month: String(Math.max(1, lastEndedMonth(year, today))),
+      month: String(month || lastEndedMonth(year, today) || 1),
       chair: [head?.name, head?.title].filter(Boolean).join(', '),
       attendance: '',
       assessment: '',
@@ -133,11 +145,16 @@ export function EditMeetingForm({ meeting, onDone }: Props) {
   const t = useWords(words);
   const navigate = useNavigate();
   const { form, save } = useMeetingForm(meeting, 'fields');
+  const queries = useQueryClient();
+  // Only the list is refreshed: the page of the meeting would find it missing.
   const remove = useWrite(contract.deleteSteeringMeeting, { refreshes: [] });
   const cancelMeeting = () =>
     form.run(
       () => remove.mutateAsync({ id: meeting.id }),
-      () => navigate({ to: '/investment/steering' }),
+      () => {
+        void queries.invalidateQueries({ queryKey: [contract.getSteering.path] });
+        void navigate({ to: '/investment/steering' });
+      },
     );
   const actions = meeting.conclusions.length === 0 && (
     <Button variant="default" onClick={cancelMeeting}>

@@ -19,7 +19,10 @@ export function StateCard({ meeting: { year, briefing } }: { meeting: Meeting })
         {t('paidLead', { day: f.day(briefing.cutOffOn), paid: billions(total.paid) })}{' '}
         {decimal(total.atRisk).gt(0) && (
           <span className="steering-risk">
-            {t('atRiskLead', { amount: billions(total.atRisk), day: f.day(briefing.paymentEndsOn) })}
+            {t(briefing.cutOffOn < briefing.paymentEndsOn ? 'atRiskLead' : 'unpaidLead', {
+              amount: billions(total.atRisk),
+              day: f.day(briefing.paymentEndsOn),
+            })}
           </span>
         )}
       </h2>

@@ -14,6 +14,7 @@ import { useFormat } from '../../format.ts';
 import { useLang, useWords } from '../../i18n.ts';
 import { useMay } from '../../session.ts';
 import { useRead } from '../../use-endpoint.ts';
+import { WithYear } from '../disbursements/plan-year.tsx';
 import { InvestmentTabs } from '../investment/investment-tabs.tsx';
 import { GroupForm } from './group-form.tsx';
 import { PlanMeetingForm } from './meeting-form.tsx';
@@ -72,7 +73,7 @@ export function SteeringPage() {
         <GroupForm group={group} onDone={close} />
       </Dialog>
       <Dialog opened={opened === 'meeting'} onClose={close} title={t('plan')}>
-        <PlanMeetingForm group={group} onCancel={close} />
+        <WithYear>{(year) => <PlanMeetingForm year={year} group={group} onCancel={close} />}</WithYear>
       </Dialog>
     </>
   );
