@@ -102,6 +102,8 @@ describe('the disbursement of a month', () => {
       await press(page, 'Công bố');
       await confirm(page, 'Công bố');
       await page.getByText('đã công bố', { exact: true }).waitFor();
+      await press(page, 'Xem số đã công bố');
+      await page.getByRole('dialog').getByRole('link', { name: SCHOOL }).waitFor();
       await page.goto('/app/investment/report?year=2016&month=11');
       expect(await cell(page, 'Lũy kế giải ngân', BRIDGE).isEditable()).toBe(false);
     });

@@ -165,6 +165,14 @@ export const contract = {
     input: OneMonth,
     output: z.object({ id: Id }),
   }),
+  getDisbursementPublication: endpoint({
+    method: 'GET',
+    path: '/api/disbursements/publications/:id',
+    permission: 'investment.read',
+    summary: 'The figures as they were published, also after reopening; for those who see all projects',
+    input: z.object({ id: Id }),
+    output: z.object({ summary: Summary, projects: z.array(ProjectFigures) }),
+  }),
   reopenDisbursement: endpoint({
     method: 'POST',
     path: '/api/disbursements/reopenings',

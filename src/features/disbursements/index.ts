@@ -6,13 +6,10 @@ import { verbs } from './verbs.ts';
 
 export type { Figures, ProjectFigures, Summary } from './contract.ts';
 export { listOwedDisbursements } from './queries/owed.ts';
-export { findPublishedDisbursement, listPublishedMonths } from './queries/publications.ts';
 export { monthEndsOn } from './rules/calendar.ts';
 export { listMoveProposals } from './verbs/list-move-proposals.ts';
-export { getDisbursementReconciliation, publishDisbursement } from './verbs/publication.ts';
-export { registerDisbursements } from './verbs/register-disbursements.ts';
+export { getDisbursementReconciliation } from './verbs/publication.ts';
 export { listDisbursementFindings, reportDisbursements } from './verbs/report-disbursements.ts';
-export { saveDisbursementStatement } from './verbs/statements.ts';
 export { getDisbursementSummary, readDisbursementYear } from './verbs/summary.ts';
 export const disbursements = slice({
   name: 'disbursements',

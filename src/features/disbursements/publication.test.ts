@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { publishMonth } from '../../../test/harness/disbursement.ts';
 import { openTestApp } from '../../../test/harness/index.ts';
 import { addInvestmentYear, bodyOf } from '../../../test/harness/investment.ts';
+import type { Who } from '../../../test/harness/world.ts';
 import { contract as plans } from '../capital-plans/contract.ts';
 import { type ControlTotal, contract } from './contract.ts';
-import { findPublishedDisbursement } from './index.ts';
 
 const { newWorld } = await openTestApp();
 const NOVEMBER = { year: 2021, month: 11 };
@@ -22,7 +22,15 @@ const start = async () => {
       totals,
     });
   const publish = async () => (await world.call('nga', contract.publishDisbursement, NOVEMBER)).body;
-  const published = () => world.run(null, ({ db }) => findPublishedDisbursement(db, 2021));
+  const published = async (who: Who = 'long') => {
+    const { publications } = bodyOf(
+      await world.call('nga', contract.getDisbursementReconciliation, NOVEMBER),
+    );
+    const current = publications.find(({ reopenedAt }) => !reopenedAt);
+    return current
+      ? (await world.call(who, contract.getDisbursementPublication, { id: current.id })).body
+      : null;
+  };
   return { world, report, state, publish, published, ...year };
 };
 
@@ -38,6 +46,7 @@ describe('a month', () => {
     bodyOf(await state({ scope: 'total', paid: '500', percent: '50', base: 'assigned' }));
     await publish();
     expect((await published())?.summary.total.paid).toBe('500');
+    for (const who of ['kiet', 'stranger'] as const) expect((await published(who))?.code).toBe('not_found');
     expect((await publish()).reason).toBe('published_month');
     expect((await world.events()).map(({ verb }) => verb)).toContain('disbursements.publish');
   });

@@ -3,6 +3,7 @@ import type { contract } from './contract.ts';
 import { listDisbursementLines, listDisbursementVersions } from './verbs/lines.ts';
 import { listMoveProposals } from './verbs/list-move-proposals.ts';
 import {
+  getDisbursementPublication,
   getDisbursementReconciliation,
   publishDisbursement,
   reopenDisbursement,
@@ -27,5 +28,6 @@ export const verbs: VerbsOf<typeof contract> = {
   saveDisbursementStatement,
   removeDisbursementStatement,
   publishDisbursement,
+  getDisbursementPublication,
   reopenDisbursement,
 };

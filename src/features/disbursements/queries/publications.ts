@@ -4,35 +4,15 @@ import type { ProjectFigures, Reconciliation, Summary } from '../contract.ts';
 
 type Db = Kysely<Database>;
 
-export type PublishedDisbursement = { publishedAt: string; summary: Summary; projects: ProjectFigures[] };
+type Snapshot = { summary: Summary; projects: ProjectFigures[] };
 
-const fromPublished = (db: Db) =>
-  db
-    .selectFrom('disbursement_publication as b')
-    .innerJoin('capital_plan as c', 'c.id', 'b.plan_id')
-    .where('b.reopened_at', 'is', null)
-    .orderBy('c.first_year', 'desc')
-    .orderBy('b.month', 'desc');
-
-/** The latest first. */
-export const listPublishedMonths = (
-  db: Db,
-): Promise<{ year: number; month: number; publishedAt: string }[]> =>
-  fromPublished(db).select(['c.first_year as year', 'b.month', 'b.published_at as publishedAt']).execute();
-
-/** The figures of all projects as they were published; without a month, the latest of the year. */
-export const findPublishedDisbursement = async (
-  db: Db,
-  year: number,
-  month?: number,
-): Promise<PublishedDisbursement | null> => {
-  const row = await fromPublished(db)
-    .select(['b.published_at as publishedAt', 'b.summary', 'b.projects'])
-    .where('c.first_year', '=', year)
-    .$if(month !== undefined, (query) => query.where('b.month', '=', month ?? 0))
-    .limit(1)
+export const findSnapshot = async (db: Db, id: string): Promise<Snapshot | null> => {
+  const row = await db
+    .selectFrom('disbursement_publication')
+    .select(['summary', 'projects'])
+    .where('id', '=', id)
     .executeTakeFirst();
-  return (row as PublishedDisbursement | undefined) ?? null;
+  return (row as Snapshot | undefined) ?? null;
 };
 
 export const selectPublications = (db: Db, planId: string): Promise<Reconciliation['publications']> =>
@@ -46,5 +26,14 @@ export const selectPublications = (db: Db, planId: string): Promise<Reconciliati
     .orderBy('b.id', 'desc')
     .execute();
 
-export const selectFrozenThrough = async (db: Db, planId: string): Promise<number> =>
-  (await fromPublished(db).select('b.month').where('b.plan_id', '=', planId).executeTakeFirst())?.month ?? 0;
+/** The latest published month; 0 for none. */
+export const selectFrozenThrough = async (db: Db, planId: string): Promise<number> => {
+  const row = await db
+    .selectFrom('disbursement_publication')
+    .select('month')
+    .where('plan_id', '=', planId)
+    .where('reopened_at', 'is', null)
+    .orderBy('month', 'desc')
+    .executeTakeFirst();
+  return row?.month ?? 0;
+};

@@ -1,13 +1,14 @@
 import { formatDay, localDay } from '../../../kernel/format.ts';
 import { newId } from '../../../kernel/ids.ts';
-import { ruleBroken } from '../../../kernel/problem.ts';
+import { notFound, ruleBroken } from '../../../kernel/problem.ts';
 import type { Context } from '../../../store/context.ts';
 import { json } from '../../../store/json.ts';
+import { seesAllProjects } from '../../capital-plans/index.ts';
 import { refuseSecretWords } from '../../documents/index.ts';
 import { refreshInvestmentIndicators } from '../../investment-indicators/index.ts';
 import type { Verb } from '../../slice.ts';
 import type { contract, Reconciliation, Summary } from '../contract.ts';
-import { selectPublications } from '../queries/publications.ts';
+import { findSnapshot, selectPublications } from '../queries/publications.ts';
 import { findStatement, selectStatedUnits } from '../queries/statements.ts';
 import { lockYearPlan } from '../queries/year.ts';
 import { formatMonth } from '../rules/calendar.ts';
@@ -96,6 +97,15 @@ export const publishDisbursement: Verb<typeof contract.publishDisbursement> = as
   });
   refreshInvestmentIndicators(ctx, year);
   return { id };
+};
+
+export const getDisbursementPublication: Verb<typeof contract.getDisbursementPublication> = async (
+  ctx,
+  { id },
+) => {
+  const snapshot = seesAllProjects(ctx) ? await findSnapshot(ctx.db, id) : null;
+  if (!snapshot) throw notFound({ vi: 'lần công bố', en: 'publication' });
+  return snapshot;
 };
 
 export const reopenDisbursement: Verb<typeof contract.reopenDisbursement> = async (

@@ -188,6 +188,8 @@ export const words = defineWords('disbursements', {
       'Năm này chưa công bố tháng nào. Một tháng chỉ công bố được khi các tổng khớp đến từng đồng.',
     publishedOn: 'Tháng {{month}}: {{by}} công bố {{at}}.',
     reopenedOn: '{{by}} mở lại {{at}}, lý do: {{reason}}',
+    seePublished: 'Xem số đã công bố',
+    publishedTitle: 'Số liệu tháng {{month}} như khi công bố, tỷ đồng',
     treasury: 'Kho bạc Nhà nước',
     total: 'Tổng số',
     statementWhy:
@@ -398,6 +400,8 @@ export const words = defineWords('disbursements', {
       'No month of this year is published. A month can be published only when the sums agree to the đồng.',
     publishedOn: '{{month}}: published by {{by}}, {{at}}.',
     reopenedOn: 'Reopened by {{by}}, {{at}}: {{reason}}',
+    seePublished: 'Show the published figures',
+    publishedTitle: '{{month}} as published, billion đồng',
     treasury: 'State Treasury',
     total: 'Total',
     statementWhy:

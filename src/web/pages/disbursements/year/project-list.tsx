@@ -148,7 +148,7 @@ function Filters({ summary, filter, onFilter }: Props) {
   );
 }
 
-function ProjectTable({ projects }: { projects: ProjectFigures[] }) {
+export function ProjectTable({ projects }: { projects: ProjectFigures[] }) {
   const t = useWords(words);
   const m = useMoney();
   const progress = (project: ProjectFigures) => (

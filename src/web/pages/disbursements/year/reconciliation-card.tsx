@@ -19,6 +19,7 @@ import { useWrite } from '../../../use-endpoint.ts';
 import { useForm } from '../../../use-form.ts';
 import { useMoney } from '../use-money.ts';
 import { words } from '../words.ts';
+import { PublishedFigures } from './published-figures.tsx';
 import { StatementForm } from './statement-form.tsx';
 
 type Props = { summary: Summary; reconciliation: Reconciliation };
@@ -194,24 +195,38 @@ function ComparisonTable({ comparisons }: { comparisons: Comparison[] }) {
 function Publications({ summary: { year }, reconciliation: { publications } }: Props) {
   const t = useWords(words);
   const m = useMoney();
+  const [shown, setShown] = useState<{ id: string; month: number } | null>(null);
   return (
-    <ul className="card-foot plain small muted publications">
-      {publications.length === 0 && <li>{t('nothingPublished')}</li>}
-      {publications.map(({ id, month, publishedAt, publishedBy, reopenedAt, reopenedBy, reopenReason }) => (
-        <li key={id}>
-          {t('publishedOn', {
-            month: formatMonth(year, month),
-            at: m.instant(publishedAt),
-            by: publishedBy ?? 'Plenum',
-          })}{' '}
-          {reopenedAt &&
-            t('reopenedOn', {
-              at: m.instant(reopenedAt),
-              by: reopenedBy ?? 'Plenum',
-              reason: reopenReason ?? '',
-            })}
-        </li>
-      ))}
-    </ul>
+    <>
+      <ul className="card-foot plain small muted publications">
+        {publications.length === 0 && <li>{t('nothingPublished')}</li>}
+        {publications.map(({ id, month, publishedAt, publishedBy, reopenedAt, reopenedBy, reopenReason }) => (
+          <li key={id}>
+            {t('publishedOn', {
+              month: formatMonth(year, month),
+              at: m.instant(publishedAt),
+              by: publishedBy ?? 'Plenum',
+            })}{' '}
+            {reopenedAt &&
+              t('reopenedOn', {
+                at: m.instant(reopenedAt),
+                by: reopenedBy ?? 'Plenum',
+                reason: reopenReason ?? '',
+              })}{' '}
+            <button type="button" className="linkish no-print" onClick={() => setShown({ id, month })}>
+              {t('seePublished')}
+            </button>
+          </li>
+        ))}
+      </ul>
+      <Dialog
+        opened={shown !== null}
+        onClose={() => setShown(null)}
+        title={shown ? t('publishedTitle', { month: formatMonth(year, shown.month) }) : ''}
+        size={1040}
+      >
+        {shown && <PublishedFigures id={shown.id} />}
+      </Dialog>
+    </>
   );
 }
