@@ -31,6 +31,8 @@ export type MediumTerm = MediumTermRow & {
   lastYear: number;
   /** Allotted in the yearly plans to projects that the medium-term plan does not list. */
   outside: DecimalString;
+  /** Earlier years of the period whose yearly plan is not entered. */
+  missingYears: number[];
   projects: (MediumTermRow & { name: string; unitName: string })[];
 };
 

@@ -178,6 +178,23 @@ describe('the yearly report', () => {
     expect(text).toContain('Còn 500 triệu đồng chưa phân bổ.');
   });
 
+  it('names the years of the medium-term plan that have no figures instead of a remainder', async () => {
+    const world = await newWorld();
+    const { line, project } = await addInvestmentYear(world, 2023);
+    await addPlan(world, {
+      kind: 'medium_term',
+      lines: [{ projectId: project.bridge, source: 'central', assigned: '3000' }],
+    });
+    await world.call('nga', disbursements.reportDisbursements, {
+      figures: [{ lineId: line.bridge, month: 6, paid: '10' }],
+    });
+    const text = JSON.stringify(
+      bodyOf(await world.call('nga', contract.previewInvestmentReport, { ...YEARLY, year: 2023 })),
+    );
+    expect(text).toContain('chưa tính kế hoạch năm 2021, 2022');
+    expect(text).not.toContain('năm còn lại');
+  });
+
   it('is registered with both files and added to an agenda item, or not stored at all', async () => {
     const { world } = await reportedYear();
     const { id } = await planConference(world);

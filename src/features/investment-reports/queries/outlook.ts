@@ -1,5 +1,6 @@
 // Reads what the yearly report states beyond the year: key projects, the medium-term plan and the next plan.
 import { decimal } from '../../../kernel/decimal.ts';
+import { localDay } from '../../../kernel/format.ts';
 import { sumAmounts } from '../../../kernel/money.ts';
 import type { Context } from '../../../store/context.ts';
 import {
@@ -78,20 +79,25 @@ const listYearAmounts = async (ctx: Context, { firstYear }: PlanHead, { summary,
     allotted: plan,
     paid: carriedOver && summary.year > firstYear ? sumAmounts([paid, carriedOver.paid]) : paid,
   }));
-  for (let year = firstYear; year < summary.year; year++)
-    for (const line of await listCapitalLines(ctx, { year })) {
+  const missingYears: number[] = [];
+  for (let year = firstYear; year < summary.year; year++) {
+    const lines = await listCapitalLines(ctx, { year });
+    if (lines.length === 0 && (seesAllProjects(ctx) || !(await findCapitalPlan(ctx, year))))
+      missingYears.push(year);
+    for (const line of lines) {
       const isCarried = line.kind === 'carried_over' && BUDGET_OF[line.source] && year > firstYear;
       if (isCarried || isOwnCapital(line))
         amounts.push({ id: line.projectId, allotted: isCarried ? '0' : line.planned, paid: line.paid });
     }
-  return amounts;
+  }
+  return { amounts, missingYears };
 };
 
 const readMediumTerm = async (ctx: Context, head: PlanHead, state: YearState): Promise<MediumTerm | null> => {
   const { lines, total } = await readPlan(ctx, head);
   if (isZero(total)) return null;
   const listed = Map.groupBy(lines, ({ projectId }) => projectId);
-  const amounts = await listYearAmounts(ctx, head, state);
+  const { amounts, missingYears } = await listYearAmounts(ctx, head, state);
   const byProject = Map.groupBy(amounts, ({ id }) => id);
   const sumOf = (some: readonly { allotted: string; paid: string }[]) => ({
     allotted: sumAmounts(some.map(({ allotted }) => allotted)),
@@ -108,6 +114,7 @@ const readMediumTerm = async (ctx: Context, head: PlanHead, state: YearState): P
     lastYear: head.lastYear,
     plan: total,
     ...sumOf(projects),
+    missingYears,
     outside: sumOf(amounts.filter(({ id }) => !listed.has(id))).allotted,
     projects: projects.sort((a, b) => decimal(b.plan).comparedTo(a.plan)),
   };
@@ -116,10 +123,10 @@ const readMediumTerm = async (ctx: Context, head: PlanHead, state: YearState): P
 type Dated = { status: ProjectStatus; starts_on: string | null; ends_on: string | null };
 
 /** A project has no history of its status; its dates show that it had not yet started or ended on an earlier day. */
-const statusOn = ({ status, starts_on, ends_on }: Dated, day: string): ProjectStatus => {
+const statusOn = ({ status, starts_on, ends_on }: Dated, day: string, today: string): ProjectStatus => {
   const isFinished = FINISHED_STATUSES.includes(status);
   if ((isFinished || status === 'building') && starts_on && starts_on > day) return 'preparing';
-  return isFinished && ends_on && ends_on > day ? 'building' : status;
+  return isFinished && ends_on && ends_on > day && ends_on <= today ? 'building' : status;
 };
 
 /** Without those that ended before the year. */
@@ -140,7 +147,7 @@ const selectKeyProjects = async (ctx: Context, year: number, day: string) => {
     .orderBy('m.planned_on')
     .execute();
   return rows
-    .map((row) => ({ ...row, status: statusOn(row, day) }))
+    .map((row) => ({ ...row, status: statusOn(row, day, localDay(ctx.now)) }))
     .filter(
       ({ status, ends_on }) => !(FINISHED_STATUSES.includes(status) && ends_on && ends_on < `${year}-01-01`),
     )

@@ -65,7 +65,9 @@ export const describeMediumTerm = (term: MediumTerm, year: number): Block[] => {
   return paragraph(
     `Kế hoạch đầu tư công trung hạn giai đoạn ${term.firstYear} - ${term.lastYear} có tổng số vốn ${money(term.plan)}, với ${count(term.projects.length)} dự án trong danh mục.`,
     `Đến năm ${year}, các dự án này đã được bố trí ${money(term.allotted)}${equalTo(term.allotted, term.plan, 'kế hoạch trung hạn')}; đã giải ngân ${money(term.paid)}${equalTo(term.paid, term.allotted, 'số vốn đã bố trí')}.`,
-    !isZero(left) && rest,
+    term.missingYears.length > 0
+      ? `Các số trên chưa tính kế hoạch năm ${term.missingYears.join(', ')} do chưa có số liệu, nên chưa xác định được số vốn còn lại.`
+      : !isZero(left) && rest,
     !isZero(term.outside) &&
       `Ngoài ra, đã bố trí ${money(term.outside)} cho các dự án không có trong danh mục trung hạn.`,
   );

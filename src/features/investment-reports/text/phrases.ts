@@ -51,7 +51,7 @@ export const rateChange = (now: DecimalString, before: DecimalString, base: stri
   return `${change.isNegative() ? 'thấp' : 'cao'} hơn ${base} ${points(change.toFixed())}`;
 };
 
-export const ASSIGNED_BASE = 'kế hoạch Thủ tướng Chính phủ giao';
+const ASSIGNED_BASE = 'kế hoạch Thủ tướng Chính phủ giao';
 export const LOCAL_BASE = 'kế hoạch địa phương triển khai';
 
 /** Both rates of one amount, each with its denominator. */

@@ -196,7 +196,7 @@ export const mediumTermTable = (term: MediumTerm): Table => {
   ];
   const undivided = minus(term.plan, sumAmounts(term.projects.map(({ plan }) => plan)));
   return {
-    title: `Thực hiện kế hoạch trung hạn ${term.firstYear} - ${term.lastYear}`,
+    title: `Thực hiện kế hoạch trung hạn ${term.firstYear} - ${term.lastYear}${term.missingYears.length ? ` (chưa tính năm ${term.missingYears.join(', ')})` : ''}`,
     sheetName: 'Trung hạn',
     columns: [
       NO,
