@@ -129,7 +129,7 @@ describe('a project', () => {
     await app.withPage('taichinh', PHONE, async (page) => {
       await page.goto(address);
       await button(page, 'Cập nhật tiến độ').click();
-      await dialog(page).getByLabel('Đã đạt').check();
+      await dialog(page).getByRole('radio', { name: 'Đã đạt' }).check();
       await field(page, 'Thực tế').fill('2024-01-20');
       await field(page, 'Ghi chú').fill('Chậm năm ngày vì mưa');
       await save(page);

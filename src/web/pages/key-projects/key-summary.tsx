@@ -20,11 +20,10 @@ export function KeySummary({ list }: { list: List }) {
   const marked = useMemo(() => list.projects.map((project, at) => ({ ...project, mark: at + 1 })), [list]);
   return (
     <section className="card pad key-summary">
-      <div className="stack">
-        <Headline list={list} />
-        <Standings projects={marked} />
-        <Awaited projects={marked} />
-      </div>
+      <Headline list={list} />
+      <Standings projects={marked} />
+      <Awaited projects={marked} />
+
       {marked.some(isLocated) && <ProjectMap projects={marked} />}
     </section>
   );
@@ -47,7 +46,8 @@ function Headline({ list: { projects, total, year } }: { list: List }) {
         ) : (
           t('noneBehind', { total: projects.length })
         )}
-        {waiting > 0 ? `, ${t('waiting', { waiting })}.` : '.'}
+        {waiting > 0 && ', '}
+        <span className="nowrap">{waiting > 0 && t('waiting', { waiting })}.</span>
       </h2>
       <div className="muted">
         {total.cost !== '0' && t('totalCost', { cost })}{' '}

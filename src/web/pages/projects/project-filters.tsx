@@ -1,3 +1,4 @@
+import './projects.css';
 import { Select, TextInput } from '@mantine/core';
 import { useDebouncedCallback } from '@mantine/hooks';
 import { useNavigate } from '@tanstack/react-router';
@@ -54,6 +55,7 @@ export function ProjectFilters() {
       {choices.map(([name, data]) => (
         <Select<string>
           key={name}
+          className={name === 'unit' ? undefined : 'project-filter'}
           label={t(name)}
           placeholder={t('all')}
           searchable={name === 'unit'}

@@ -63,11 +63,11 @@ function Page({ project }: Props) {
               actions={<AssignButton link={{ kind: 'project', id, name }} />}
             />
             <DecisionsCard project={project} />
+            <SiteCard project={project} />
           </div>
           <div className="stack">
             <ChangesCard changes={project.changes} />
             <ProjectCapitalChanges projectId={id} />
-            <SiteCard project={project} />
           </div>
         </div>
         <FactsCard project={project} />

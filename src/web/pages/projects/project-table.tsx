@@ -21,6 +21,7 @@ export function ProjectTable({ projects }: { projects: ProjectHead[] }) {
           key: 'name',
           head: t('name'),
           lead: true,
+          width: '32%',
           cell: (project) => (
             <>
               <Link to="/projects/$id" params={{ id: project.id }}>
@@ -42,7 +43,11 @@ export function ProjectTable({ projects }: { projects: ProjectHead[] }) {
           numeric: true,
           cell: (project) => project.totalCost !== null && formatBillions(project.totalCost, f.lang),
         },
-        { key: 'status', head: t('status'), cell: (project) => t(project.status) },
+        {
+          key: 'status',
+          head: t('status'),
+          cell: (project) => <span className="nowrap">{t(project.status)}</span>,
+        },
         {
           key: 'next',
           head: t('next'),

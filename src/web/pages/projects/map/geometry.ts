@@ -12,7 +12,8 @@ const KM_PER_DEGREE = 111;
 /** A pin further than this from the outline would shrink the province to a speck. */
 const NEAR_DEGREES = 0.5;
 const LEAST_SPAN_DEGREES = 0.2;
-const PIN_DISTANCE = 31;
+/** Along either axis; keeps the 24 px boxes of two pins apart on a phone. */
+const PIN_DISTANCE = 33;
 
 const PROVINCES: Readonly<Record<string, string>> = outlines.provinces;
 /** The former provinces that were added to each on 1 July 2025 (Resolution 202/2025/QH15). */
@@ -104,11 +105,15 @@ const frameOf = ({ west, east, south, north }: Box) => {
 
 /** The first place on a spiral around the point that no earlier pin covers; the point itself when the map is full. */
 const freePlaceNear = ([x, y]: Point, taken: readonly Point[]): Point => {
-  for (let step = 0; step < 120; step++) {
+  for (let step = 0; step < 240; step++) {
     const reach = 8 * Math.sqrt(step);
     const [px, py] = [x + reach * Math.cos(step * 2.4), y + reach * Math.sin(step * 2.4)];
     const isInFrame = Math.min(px, py, WIDTH - px, HEIGHT - py) >= PIN_DISTANCE / 2;
-    if (isInFrame && taken.every(([tx, ty]) => Math.hypot(tx - px, ty - py) >= PIN_DISTANCE)) return [px, py];
+    if (
+      isInFrame &&
+      taken.every(([tx, ty]) => Math.max(Math.abs(tx - px), Math.abs(ty - py)) >= PIN_DISTANCE)
+    )
+      return [px, py];
   }
   return [x, y];
 };
