@@ -14,7 +14,7 @@ export * from './contract/lines.ts';
 export * from './contract/reconciliation.ts';
 export * from './contract/summary.ts';
 
-/** Without a month: the latest one with figures. */
+/** Without a month: the latest that half of the reporting lines have reached. */
 const CutOff = z.object({ year: Year, month: Month.optional() });
 
 const OneMonth = z.object({ year: Year, month: Month });

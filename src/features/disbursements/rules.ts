@@ -1,1 +1,1 @@
-export { formatMonth, lastEndedMonth, MONTHS, monthEndsOn } from './rules/calendar.ts';
+export { formatMonth, lastBegunMonth, lastEndedMonth, MONTHS } from './rules/calendar.ts';

@@ -69,6 +69,17 @@ describe('the summary of a year', () => {
     ]);
   });
 
+  it('moves to a new month once half of the lines have reported it', async () => {
+    const { world, line } = await reportedYear();
+    const monthAfter = async (lineId: string, paid: string) => {
+      bodyOf(
+        await world.call('nga', contract.reportDisbursements, { figures: [{ lineId, month: 12, paid }] }),
+      );
+      return bodyOf(await world.call('nga', contract.getDisbursementSummary, { year: 2021 })).month;
+    };
+    expect([await monthAfter(line.bridge, '450'), await monthAfter(line.road, '70')]).toEqual([11, 12]);
+  });
+
   it('lists the slowest project first, and filters by words and pace', async () => {
     const { world } = await reportedYear();
     const list = async (filter: object) =>

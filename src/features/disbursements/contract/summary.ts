@@ -76,6 +76,7 @@ export const Summary = z.object({
   year: z.number().int(),
   /** The cut-off; 0 while nothing is reported. */
   month: z.number().int(),
+  /** The cut-off that is used when none is given. */
   latestMonth: z.number().int(),
   cutOffOn: Day,
   paymentEndsOn: Day,

@@ -9,7 +9,7 @@ import { seesAllProjects } from '../../capital-plans/index.ts';
 import { DEFAULT_SCHEDULE, type Schedule } from '../rules/calendar.ts';
 import { toDong } from '../rules/dong.ts';
 import type { Decided, YearData } from '../rules/summary.ts';
-import { type LineFilter, selectProjects } from './year-lines.ts';
+import { fromVisibleLines, type LineFilter, selectProjects } from './year-lines.ts';
 
 type Db = Kysely<Database>;
 export type YearPlan = { id: string; year: number; illustrative: boolean; schedule: Schedule };
@@ -33,11 +33,21 @@ export const getYearPlan = async (db: Db, year: number): Promise<YearPlan> => {
   return plan;
 };
 
+/**
+ * The latest month that half of the reporting lines have reached, or that has control totals. The first unit to report
+ * a month must not make all others look slow. Lines that are paid in full stop reporting, so they never hold it back.
+ */
 const selectLatestMonth = async (ctx: Context, planId: string): Promise<number> => {
-  const { rows } = await sql<{ month: number | null }>`
-    select greatest((select max(reported_month) from capital_line where plan_id = ${planId}),
-      (select max(month) from disbursement_statement where plan_id = ${planId})) as month`.execute(ctx.db);
-  return rows[0]?.month ?? 0;
+  const median = sql`percentile_disc(0.5) within group (order by l.reported_month desc)`;
+  const { month } = await fromVisibleLines(ctx, planId)
+    .select(
+      sql<
+        number | null
+      >`greatest(${median}, ${median} filter (where l.paid < l.assigned + l.added + l.adjusted),
+        (select max(month) from disbursement_statement where plan_id = ${planId}))`.as('month'),
+    )
+    .executeTakeFirstOrThrow();
+  return month ?? 0;
 };
 
 const selectDecided = async (db: Db, planId: string): Promise<Decided[]> =>

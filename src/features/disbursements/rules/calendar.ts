@@ -20,6 +20,9 @@ export const countDays = (from: string, to: string): number =>
 export const lastEndedMonth = (year: number, day: string): number =>
   MONTHS.findLast((month) => monthEndsOn(year, month) < day) ?? 0;
 
+export const lastBegunMonth = (year: number, day: string): number =>
+  MONTHS.findLast((month) => monthStartsOn(year, month) <= day) ?? 0;
+
 /** The last month that has ended; in a year whose reports are no longer due, the first that is not published. */
 export const monthToReport = (year: number, day: string, frozenThrough: number): number =>
   frozenThrough && day > monthEndsOn(year, LAST_MONTH + 1)

@@ -13,7 +13,7 @@ import { selectFrozenThrough } from '../queries/publications.ts';
 import { formatFigures, type StoredLine, selectStoredLines } from '../queries/series.ts';
 import { findYearPlan, type YearPlan } from '../queries/year.ts';
 import { fromVisibleLines } from '../queries/year-lines.ts';
-import { DEFAULT_SCHEDULE, MONTHS, monthStartsOn, monthToReport, reportDueOn } from '../rules/calendar.ts';
+import { DEFAULT_SCHEDULE, lastBegunMonth, monthToReport, reportDueOn } from '../rules/calendar.ts';
 import { toMillions } from '../rules/dong.ts';
 import { NOTHING } from '../rules/findings.ts';
 
@@ -50,7 +50,7 @@ export const listDisbursementLines: Verb<typeof contract.listDisbursementLines> 
   const head = {
     month,
     frozenThrough,
-    lastOpenMonth: MONTHS.findLast((one) => monthStartsOn(year, one) <= today) ?? 0,
+    lastOpenMonth: lastBegunMonth(year, today),
     dueOn: reportDueOn(year, month, (plan?.schedule ?? DEFAULT_SCHEDULE).dueDay),
   };
   if (!plan) return { ...head, hasPlan: false, units: [], lines: [], total: 0 };

@@ -18,6 +18,9 @@ export const words = defineWords('disbursements', {
     noPlan: 'Năm {{year}} chưa có kế hoạch vốn',
     noPlanWhy:
       'Văn phòng lập kế hoạch ở mục Kế hoạch vốn, hoặc nhập từ bảng tính đang dùng. Sau đó các đơn vị báo cáo giải ngân hằng tháng.',
+    noneVisible: 'Không có dự án nào của bạn trong kế hoạch năm {{year}}',
+    noneVisibleWhy:
+      'Trang này chỉ hiện các dự án do đơn vị của bạn chủ trì hoặc phối hợp. Số liệu đã công bố của cả tỉnh có ở trang công khai.',
     range: '{{from}}–{{to}} trong {{total}}',
     previous: 'Trang trước',
     next: 'Trang sau',
@@ -221,6 +224,9 @@ export const words = defineWords('disbursements', {
     noPlan: 'There is no capital plan for {{year}}',
     noPlanWhy:
       'The office creates the plan under Capital plans, or imports it from a spreadsheet. Units then report their disbursement every month.',
+    noneVisible: 'None of your projects is in the plan of {{year}}',
+    noneVisibleWhy:
+      'This page shows the projects that your units lead or contribute to. The published figures of the province are on the public pages.',
     range: '{{from}}–{{to}} of {{total}}',
     previous: 'Previous',
     next: 'Next',

@@ -3,11 +3,11 @@ import { NativeSelect } from '@mantine/core';
 import { useNavigate } from '@tanstack/react-router';
 import { useRef, useState } from 'react';
 import { contract, type Reconciliation, type Summary } from '../../../../features/disbursements/contract.ts';
-import { formatMonth, lastEndedMonth, MONTHS } from '../../../../features/disbursements/rules.ts';
+import { formatMonth, lastBegunMonth, MONTHS } from '../../../../features/disbursements/rules.ts';
 import { localDay } from '../../../../kernel/format.ts';
 import { LinkButton } from '../../../components/link-button.tsx';
 import { PageHead } from '../../../components/page-head.tsx';
-import { Await } from '../../../components/states.tsx';
+import { Await, Empty } from '../../../components/states.tsx';
 import { useWords } from '../../../i18n.ts';
 import { useMay } from '../../../session.ts';
 import { useRead } from '../../../use-endpoint.ts';
@@ -32,6 +32,9 @@ export function DisbursementPage() {
   return <WithYear>{(year) => <Year key={year} year={year} />}</WithYear>;
 }
 
+const hasFigures = ({ planId, isPartial, counts }: Summary): boolean =>
+  planId !== null && (!isPartial || counts.projects > 0);
+
 function Year({ year }: { year: number }) {
   const t = useWords(words);
   const may = useMay();
@@ -39,7 +42,12 @@ function Year({ year }: { year: number }) {
   const cutOff = { year, ...(month && { month }) };
   const query = useRead(contract.getDisbursementSummary, cutOff, { keep: true });
   const reconciliation = useRead(contract.getDisbursementReconciliation, cutOff);
-  const summary = query.data?.planId ? query.data : null;
+  const summary = query.data && hasFigures(query.data) ? query.data : null;
+  const empty = query.data?.planId ? (
+    <Empty title={t('noneVisible', { year })}>{t('noneVisibleWhy')}</Empty>
+  ) : (
+    <NoPlan year={year} />
+  );
   return (
     <>
       <PageHead
@@ -61,7 +69,7 @@ function Year({ year }: { year: number }) {
         }
       />
       <InvestmentTabs />
-      <Await query={query} isEmpty={({ planId }) => !planId} empty={<NoPlan year={year} />}>
+      <Await query={query} isEmpty={() => !summary} empty={empty}>
         {(data) => (
           <div className="stack">
             <Sections summary={data} discrepancies={reconciliation.data?.discrepancies ?? []} />
@@ -95,7 +103,7 @@ function Sections({ summary, discrepancies }: { summary: Summary } & Pick<Reconc
         <MonthChart summary={summary} />
       </div>
       {summary.month > 0 && <SlowProjects summary={summary} onPick={showInList} />}
-      {!summary.isPartial && summary.month > 0 && summary.month === summary.latestMonth && (
+      {!summary.isPartial && summary.month > 0 && summary.month >= summary.latestMonth && (
         <MoveProposals summary={summary} />
       )}
       <ProjectList summary={summary} filter={filter} onFilter={setFilter} headingRef={list} />
@@ -137,7 +145,7 @@ function Subtitle({
 function CutOffSelect({ summary: { year, month, latestMonth } }: { summary: Summary }) {
   const t = useWords(words);
   const navigate = useNavigate();
-  const last = Math.max(month, latestMonth, lastEndedMonth(year, localDay(new Date().toISOString())));
+  const last = Math.max(month, latestMonth, lastBegunMonth(year, localDay(new Date().toISOString())));
   if (!last) return null;
   const months = MONTHS.slice(0, last).map((one) => ({
     value: String(one),
