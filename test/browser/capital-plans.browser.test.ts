@@ -64,7 +64,7 @@ describe('a capital plan', () => {
       await press(page, 'Xem lại và lưu');
       await fill(page, 'Lý do', 'Giảm cho khớp tổng');
       await submit(page, 'Lưu thành phiên bản mới');
-      await page.getByText('Đã bố trí 100,0 trong 100,0 tỷ đồng').waitFor();
+      await page.getByText('Đã bố trí đủ 100,0 tỷ đồng').waitFor();
       await view(page, 'Phiên bản');
       await press(page, 'Phiên bản 4');
       await dialog(page).getByText('120,5 → 100').waitFor();

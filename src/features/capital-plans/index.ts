@@ -17,10 +17,7 @@ export {
 } from './contract/terms.ts';
 export { listCapitalLines } from './queries/lines.ts';
 export { findCapitalPlan, seesAllProjects, selectDecidedTotals } from './queries/plans.ts';
-export { carryOverCapital } from './verbs/carry-over.ts';
-export { checkCapitalLines, listProposedFindings } from './verbs/findings.ts';
-export { createCapitalPlan, getCapitalPlan, listCapitalPlans, setCapitalTotals } from './verbs/plans.ts';
+export { listProposedFindings } from './verbs/findings.ts';
+export { createCapitalPlan } from './verbs/plans.ts';
 export { saveCapitalLines } from './verbs/save-lines.ts';
-export { recordCapitalStep } from './verbs/steps.ts';
-export { decideTransfer, listTransfers, proposeTransfer } from './verbs/transfers.ts';
 export const capitalPlans = slice({ name: 'capital-plans', contract, verbs, remind: remindCapitalPlans });

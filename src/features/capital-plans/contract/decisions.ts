@@ -63,7 +63,7 @@ export const Transfer = z.object({
 });
 export type Transfer = z.output<typeof Transfer>;
 
-export const CARRY_CASES = [
+const CARRY_CASES = [
   'national',
   'land_clearance',
   'finishing',

@@ -5,7 +5,7 @@ import type { Words } from '../../../kernel/problem.ts';
 import type { CapitalLine, LineInput, PlanHead } from '../contract.ts';
 
 export type LineKey = Pick<CapitalLine, 'projectId' | 'source' | 'kind' | 'programme'>;
-export type LineValues = Pick<CapitalLine, 'assigned' | 'added' | 'adjusted' | 'priority' | 'payableUntil'>;
+type LineValues = Pick<CapitalLine, 'assigned' | 'added' | 'adjusted' | 'priority' | 'payableUntil'>;
 export type StoredLine = LineKey &
   LineValues &
   Pick<CapitalLine, 'id' | 'reportedMonth'> & {

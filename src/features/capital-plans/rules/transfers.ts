@@ -9,7 +9,7 @@ export type Move = Omit<LineKey, 'projectId'> & {
   amount: DecimalString;
 };
 
-export const givingLineOf = ({ fromProjectId, source, kind, programme }: Move): LineKey => ({
+const givingLineOf = ({ fromProjectId, source, kind, programme }: Move): LineKey => ({
   projectId: fromProjectId,
   source,
   kind,

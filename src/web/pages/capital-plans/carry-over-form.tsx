@@ -31,6 +31,13 @@ const entryOf = (line: UnpaidLine) => {
   };
 };
 
+const inputOf = (entry: ReturnType<typeof entryOf>) => ({
+  lineId: entry.line.id,
+  carried: amountOf(entry.carried),
+  cancelled: amountOf(entry.cancelled),
+  case: entry.case || null,
+});
+
 type Props = { plan: PlanHead; lines: UnpaidLine[]; onSaved: () => void; onDone: () => void };
 
 export function CarryOverForm({ plan: { id, firstYear }, lines, onSaved, onDone }: Props) {
@@ -46,18 +53,12 @@ export function CarryOverForm({ plan: { id, firstYear }, lines, onSaved, onDone 
   });
   const write = useWrite(contract.carryOverCapital);
   const entries = form.fields.lines;
-  const given = entries.map((one) => ({
-    lineId: one.line.id,
-    carried: amountOf(one.carried),
-    cancelled: amountOf(one.cancelled),
-    case: one.case || null,
-  }));
   const [shared, ...others] = new Set(entries.map((one) => one.case));
   return (
     <Form
       form={form}
       className="form wide-form"
-      save={() => write.mutateAsync({ ...form.fields, id, lines: given })}
+      save={() => write.mutateAsync({ ...form.fields, id, lines: entries.map(inputOf) })}
       onSaved={() => {
         onDone();
         onSaved();

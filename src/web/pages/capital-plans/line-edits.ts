@@ -7,9 +7,9 @@ import { readAmount, typedAmount } from './typed-amount.ts';
 export const PARTS = ['assigned', 'added', 'adjusted'] as const;
 type Part = (typeof PARTS)[number];
 
-export type EditedLine = Pick<CapitalLine, 'projectId' | 'projectName' | 'source' | 'kind' | 'programme'>;
+type EditedLine = Pick<CapitalLine, 'projectId' | 'projectName' | 'source' | 'kind' | 'programme'>;
 /** Only the fields that were touched; amounts as typed. */
-export type Typed = Partial<Record<Part, string>> & {
+type Typed = Partial<Record<Part, string>> & {
   priority?: Priority | null;
   payableUntil?: string;
   remove?: boolean;

@@ -15,7 +15,7 @@ import { keyOfLine } from '../../../features/capital-plans/rules.ts';
 import { DayField, SelectField } from '../../components/fields.tsx';
 import { Form } from '../../components/form.tsx';
 import { useRead } from '../../use-endpoint.ts';
-import { useForm } from '../../use-form.ts';
+import { type FormState, useForm } from '../../use-form.ts';
 import { AmountField } from './amount-field.tsx';
 import type { LineEdits } from './line-edits.ts';
 import { type Choice, ProjectField } from './project-field.tsx';
@@ -33,7 +33,7 @@ const EMPTY = {
 };
 
 export function LineForm({ plan, edits, onDone }: { plan: PlanHead; edits: LineEdits; onDone: () => void }) {
-  const { t, exact, optionsOf } = usePlanWords();
+  const { t, exact } = usePlanWords();
   const form = useForm({ draft: `capital.line.${plan.id}`, initial: EMPTY });
   const { project, source, kind, programme, priority, assigned, added, payableUntil } = form.fields;
   const line =
@@ -61,36 +61,7 @@ export function LineForm({ plan, edits, onDone }: { plan: PlanHead; edits: LineE
       isDisabled={existing.isLoading}
     >
       <ProjectField label={t('project')} {...form.field('project')} />
-      <div className="pair">
-        <SelectField
-          label={t('source')}
-          required
-          searchable
-          options={optionsOf(SOURCE_NAMES)}
-          {...form.field('source')}
-        />
-        {plan.kind === 'yearly' && (
-          <SelectField label={t('kind')} options={optionsOf(CAPITAL_KIND_NAMES)} {...form.field('kind')} />
-        )}
-      </div>
-      <div className="pair">
-        <SelectField<NationalProgramme | ''>
-          label={t('programme')}
-          clearable
-          options={optionsOf(NATIONAL_PROGRAMME_NAMES)}
-          {...form.field('programme')}
-        />
-        {isCarried ? (
-          <DayField label={t('payableUntil')} {...form.field('payableUntil')} />
-        ) : (
-          <SelectField<Priority | ''>
-            label={t('priority')}
-            clearable
-            options={optionsOf(PRIORITY_NAMES)}
-            {...form.field('priority')}
-          />
-        )}
-      </div>
+      <CapitalFields form={form} hasKinds={plan.kind === 'yearly'} />
       <div className="pair">
         <AmountField label={t('assigned')} {...form.field('assigned')} />
         <AmountField label={t('added')} {...form.field('added')} />
@@ -101,5 +72,43 @@ export function LineForm({ plan, edits, onDone }: { plan: PlanHead; edits: LineE
         </div>
       )}
     </Form>
+  );
+}
+
+function CapitalFields({ form, hasKinds }: { form: FormState<typeof EMPTY>; hasKinds: boolean }) {
+  const { t, optionsOf } = usePlanWords();
+  return (
+    <>
+      <div className="pair">
+        <SelectField
+          label={t('source')}
+          required
+          searchable
+          options={optionsOf(SOURCE_NAMES)}
+          {...form.field('source')}
+        />
+        {hasKinds && (
+          <SelectField label={t('kind')} options={optionsOf(CAPITAL_KIND_NAMES)} {...form.field('kind')} />
+        )}
+      </div>
+      <div className="pair">
+        <SelectField<NationalProgramme | ''>
+          label={t('programme')}
+          clearable
+          options={optionsOf(NATIONAL_PROGRAMME_NAMES)}
+          {...form.field('programme')}
+        />
+        {form.fields.kind === 'carried_over' ? (
+          <DayField label={t('payableUntil')} {...form.field('payableUntil')} />
+        ) : (
+          <SelectField<Priority | ''>
+            label={t('priority')}
+            clearable
+            options={optionsOf(PRIORITY_NAMES)}
+            {...form.field('priority')}
+          />
+        )}
+      </div>
+    </>
   );
 }

@@ -21,15 +21,6 @@ type CellProps = { line: CapitalLine; edits: LineEdits };
 
 export function LinesTable({ plan, lines, edits }: Props) {
   const { t, f, cell, money, exact, capitalOf } = usePlanWords();
-  const project = (line: CapitalLine) => (
-    <>
-      <ProjectLink id={line.projectId} name={line.projectName} />
-      <div className="unit">
-        {line.projectCode} · {line.ownerUnit.name}
-        {line.group?.length === 1 && ` · ${t('group', { group: line.group.toUpperCase() })}`}
-      </div>
-    </>
-  );
   const source = (line: CapitalLine) => (
     <div>
       {capitalOf(line)}{' '}
@@ -59,7 +50,7 @@ export function LinesTable({ plan, lines, edits }: Props) {
       rows={lines}
       rowKey={(line) => line.id}
       columns={[
-        { key: 'project', head: t('project'), lead: true, cell: project },
+        { key: 'project', head: t('project'), lead: true, cell: (line) => <ProjectCell line={line} /> },
         { key: 'source', head: t('source'), cell: source },
         ...PARTS.map((part) => ({
           key: part,
@@ -146,5 +137,18 @@ function RemoveCell({ line, edits }: CellProps) {
     >
       {t(isRemoved ? 'keep' : 'remove')}
     </button>
+  );
+}
+
+function ProjectCell({ line }: { line: CapitalLine }) {
+  const { t } = usePlanWords();
+  return (
+    <>
+      <ProjectLink id={line.projectId} name={line.projectName} />
+      <div className="unit">
+        {line.projectCode} · {line.ownerUnit.name}
+        {line.group?.length === 1 && ` · ${t('group', { group: line.group.toUpperCase() })}`}
+      </div>
+    </>
   );
 }

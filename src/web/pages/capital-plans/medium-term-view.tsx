@@ -53,17 +53,6 @@ function ProjectsTable({ page: { projects, sum, count } }: { page: Page }) {
     ) : (
       t('sumOf', { count })
     );
-  const total = (row: Row) => {
-    if (row.isListed === false) return <span className="tag warn">{t('unlisted')}</span>;
-    const paid = sumAmounts(row.years.map((year) => year.paid));
-    const planned = toDecimalString(decimal(row.total).minus(row.left).minus(paid));
-    return (
-      <div>
-        <b>{money(row.total)}</b>
-        <MoneyBar scale={row.total} paid={paid} planned={planned} open={row.left} />
-      </div>
-    );
-  };
   const ofYear = ({ allotted, paid }: Row['years'][number] = { year: 0, allotted: '0', paid: '0' }) =>
     (cell(allotted) || cell(paid)) && (
       <div>
@@ -92,7 +81,7 @@ function ProjectsTable({ page: { projects, sum, count } }: { page: Page }) {
       rowKey={(row) => row.project?.id ?? ''}
       columns={[
         { key: 'project', head: t('project'), lead: true, cell: name },
-        { key: 'total', head: t('mediumTotal'), numeric: true, cell: total },
+        { key: 'total', head: t('mediumTotal'), numeric: true, cell: (row) => <TotalCell row={row} /> },
         ...sum.years.map(({ year }, at) => ({
           key: String(year),
           head: String(year),
@@ -102,5 +91,18 @@ function ProjectsTable({ page: { projects, sum, count } }: { page: Page }) {
         { key: 'left', head: t('left'), numeric: true, cell: left },
       ]}
     />
+  );
+}
+
+function TotalCell({ row }: { row: Row }) {
+  const { t, money } = usePlanWords();
+  if (row.isListed === false) return <span className="tag warn">{t('unlisted')}</span>;
+  const paid = sumAmounts(row.years.map((year) => year.paid));
+  const planned = toDecimalString(decimal(row.total).minus(row.left).minus(paid));
+  return (
+    <div>
+      <b>{money(row.total)}</b>
+      <MoneyBar scale={row.total} paid={paid} planned={planned} open={row.left} />
+    </div>
   );
 }

@@ -31,6 +31,11 @@ const periodOf = (kind: PlanHead['kind'], year: number): Period => {
 };
 const covers = (plan: Period, year: number) => plan.firstYear <= year && year <= plan.lastYear;
 
+const searchOf = (plan: Period, year: number) => ({
+  plan: plan.kind,
+  year: covers(plan, year) ? year : plan.firstYear,
+});
+
 export function PlansPage() {
   const chosen = useChosenYear();
   const overview = useOverview();
@@ -41,7 +46,7 @@ export function PlansPage() {
 }
 
 function PlanOfYear({ year, plans }: { year: number; plans: PlanHead[] }) {
-  const { t, f } = usePlanWords();
+  const { t } = usePlanWords();
   const manages = useMay()('investment.manage');
   const navigate = useNavigate();
   const { plan: kind = 'yearly' } = capitalPlansRoute.useSearch();
@@ -49,27 +54,17 @@ function PlanOfYear({ year, plans }: { year: number; plans: PlanHead[] }) {
   const head = plans.find((one) => one.kind === kind && covers(one, year));
   const period = head ?? periodOf(kind, year);
   const query = useRead(contract.getCapitalPlan, { id: head?.id ?? '' }, { enabled: Boolean(head) });
-  const open = (plan: Period) =>
-    navigate({
-      to: '/investment/plans',
-      search: { plan: plan.kind, year: covers(plan, year) ? year : plan.firstYear },
-    });
+  const open = (plan: Period) => navigate({ to: '/investment/plans', search: searchOf(plan, year) });
   const create = manages && (
     <Button variant={head ? 'default' : 'filled'} onClick={() => setIsCreating(true)}>
       {t('newPlan')}
     </Button>
   );
-  const under = query.data && (
-    <>
-      {t('under', { projects: f.num(String(query.data.projectCount)), version: query.data.version })}{' '}
-      {query.data.illustrative && <Ill />}
-    </>
-  );
   return (
     <>
       <PageHead
         title={t(`title_${kind}`, { years: yearsOfPlan(period) })}
-        under={under}
+        under={query.data && <PlanFacts plan={query.data} />}
         actions={
           <>
             <PlanMenu plans={plans} current={head} onOpen={open} />
@@ -142,5 +137,15 @@ function Plan({ plan }: { plan: CapitalPlan }) {
       <StepsCard plan={plan} />
       <PlanViews plan={plan} />
     </div>
+  );
+}
+
+function PlanFacts({ plan }: { plan: CapitalPlan }) {
+  const { t, f } = usePlanWords();
+  return (
+    <>
+      {t('under', { projects: f.num(String(plan.projectCount)), version: plan.version })}{' '}
+      {plan.illustrative && <Ill />}
+    </>
   );
 }

@@ -4,6 +4,7 @@ import { useState } from 'react';
 import {
   contract,
   type Finding,
+  type LineInput,
   type PlanHead,
   PRIORITY_NAMES,
   SOURCE_NAMES,
@@ -24,6 +25,14 @@ import { usePlanWords } from './use-plan-words.ts';
 type Props = { plan: PlanHead; edits: LineEdits; onSaved: () => void; onCancel: () => void };
 const SHOWN_WARNINGS = 8;
 
+const useCheck = (id: string, version: number, lines: LineInput[]) =>
+  useQuery({
+    queryKey: ['capital-check', id, version, lines],
+    queryFn: ({ signal }) => call(contract.checkCapitalLines, { id, lines }, { signal }),
+    enabled: lines.length > 0,
+    gcTime: 0,
+  });
+
 export function ReviewForm({ plan: { id, version }, edits, onSaved, onCancel }: Props) {
   const { t } = usePlanWords();
   const form = useForm({
@@ -34,12 +43,7 @@ export function ReviewForm({ plan: { id, version }, edits, onSaved, onCancel }: 
   const write = useWrite(contract.saveCapitalLines);
   const lines = edits.all.flatMap((edit) => toLineInput(edit) ?? []);
   const isValid = lines.length === edits.all.length;
-  const check = useQuery({
-    queryKey: ['capital-check', id, version, lines],
-    queryFn: ({ signal }) => call(contract.checkCapitalLines, { id, lines }, { signal }),
-    enabled: isValid && lines.length > 0,
-    gcTime: 0,
-  });
+  const check = useCheck(id, version, isValid ? lines : []);
   const findings = (isValid && check.data?.findings) || [];
   const refusals = findings.filter((one) => one.severity === 'refused');
   const save = async () => {

@@ -54,12 +54,11 @@ export function TransfersView({ plan }: { plan: CapitalPlan }) {
 }
 
 function TransferCard({ transfer, manages }: { transfer: Transfer; manages: boolean }) {
-  const { t, f, exact, capitalOf } = usePlanWords();
+  const { t, f, exact } = usePlanWords();
   const { id: transferId, state, decision, version } = transfer;
   const withdraw = useWrite(contract.withdrawTransfer);
   const [isDeciding, setIsDeciding] = useState(false);
   const title = t('transferOf', { amount: exact(transfer.total) });
-  const project = (one: ProjectRef | null) => (one ? <ProjectLink {...one} /> : t('otherUnit'));
   return (
     <div className="card capital-card">
       <div className="row between capital-head">
@@ -94,24 +93,7 @@ function TransferCard({ transfer, manages }: { transfer: Transfer; manages: bool
           </div>
         )}
       </div>
-      <DataTable
-        caption={`${title}, ${f.instant(transfer.proposedAt)}`}
-        className="capital-moves"
-        rows={transfer.moves.map((move, at) => ({ ...move, key: String(at) }))}
-        rowKey={(move) => move.key}
-        columns={[
-          { key: 'from', head: t('from'), width: '33%', cell: (move) => project(move.from) },
-          {
-            key: 'amount',
-            head: t('amount'),
-            width: '12%',
-            numeric: true,
-            cell: (move) => <b>{exact(move.amount)}</b>,
-          },
-          { key: 'to', head: t('to'), width: '33%', cell: (move) => project(move.to) },
-          { key: 'source', head: t('source'), cell: capitalOf },
-        ]}
-      />
+      <MovesTable moves={transfer.moves} caption={`${title}, ${f.instant(transfer.proposedAt)}`} />
       <Dialog opened={isDeciding} onClose={() => setIsDeciding(false)} title={title}>
         <AnswerForm transferId={transferId} onDone={() => setIsDeciding(false)} />
       </Dialog>
@@ -141,5 +123,30 @@ function AnswerForm({ transferId, onDone }: { transferId: string; onDone: () => 
       <DecisionFields value={form.fields} set={form.set} />
       <TextField label={t('note')} maxLength={1000} {...form.field('note')} />
     </Form>
+  );
+}
+
+function MovesTable({ moves, caption }: { moves: Transfer['moves']; caption: string }) {
+  const { t, exact, capitalOf } = usePlanWords();
+  const project = (one: ProjectRef | null) => (one ? <ProjectLink {...one} /> : t('otherUnit'));
+  return (
+    <DataTable
+      caption={caption}
+      className="capital-moves"
+      rows={moves.map((move, at) => ({ ...move, key: String(at) }))}
+      rowKey={(move) => move.key}
+      columns={[
+        { key: 'from', head: t('from'), width: '33%', cell: (move) => project(move.from) },
+        {
+          key: 'amount',
+          head: t('amount'),
+          width: '12%',
+          numeric: true,
+          cell: (move) => <b>{exact(move.amount)}</b>,
+        },
+        { key: 'to', head: t('to'), width: '33%', cell: (move) => project(move.to) },
+        { key: 'source', head: t('source'), cell: capitalOf },
+      ]}
+    />
   );
 }

@@ -3,7 +3,7 @@ import { type DecimalString, decimal, toDecimalString } from '../../../kernel/de
 import { formatDecimal, readTypedNumber } from '../../../kernel/format.ts';
 import { toBillions } from '../../../kernel/money.ts';
 
-export type ReadAmount =
+type ReadAmount =
   | { amount: DecimalString; fault?: undefined }
   | { amount?: undefined; fault: 'notAmount' | 'negative' | 'tooFine' | 'tooLarge' }
   | { amount?: undefined; fault: 'ambiguous'; whole: string; fraction: string };

@@ -57,22 +57,12 @@ export function UnpaidView({ plan }: { plan: PlanHead }) {
               <UnpaidTable lines={lines} chosen={chosen} onChoose={manages ? choose : null} />
               <Pager {...filter.pager} count={count} />
               {manages && (
-                <div className="card row between capital-bar no-print">
-                  <div className="row">
-                    <b role="status">{t('chosen', { count: chosen.length })}</b>
-                    <button type="button" className="linkish" onClick={() => choose(lines, true)}>
-                      {t('choosePage')}
-                    </button>
-                    {chosen.length > 0 && (
-                      <button type="button" className="linkish" onClick={() => setChosen([])}>
-                        {t('chooseNone')}
-                      </button>
-                    )}
-                  </div>
-                  <Button disabled={!chosen.length} onClick={() => setIsRecording(true)}>
-                    {t('carryOver')}
-                  </Button>
-                </div>
+                <ChoiceBar
+                  count={chosen.length}
+                  onPage={() => choose(lines, true)}
+                  onClear={() => setChosen([])}
+                  onRecord={() => setIsRecording(true)}
+                />
               )}
             </>
           );
@@ -157,5 +147,29 @@ function UnpaidTable({ lines, chosen, onChoose }: TableProps) {
         { key: 'grounds', head: t('grounds'), cell: grounds },
       ]}
     />
+  );
+}
+
+type BarProps = { count: number; onPage: () => void; onClear: () => void; onRecord: () => void };
+
+function ChoiceBar({ count, onPage, onClear, onRecord }: BarProps) {
+  const { t } = usePlanWords();
+  return (
+    <div className="card row between capital-bar no-print">
+      <div className="row">
+        <b role="status">{t('chosen', { count })}</b>
+        <button type="button" className="linkish" onClick={onPage}>
+          {t('choosePage')}
+        </button>
+        {count > 0 && (
+          <button type="button" className="linkish" onClick={onClear}>
+            {t('chooseNone')}
+          </button>
+        )}
+      </div>
+      <Button disabled={!count} onClick={onRecord}>
+        {t('carryOver')}
+      </Button>
+    </div>
   );
 }

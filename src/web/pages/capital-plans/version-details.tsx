@@ -18,13 +18,11 @@ import { usePlanWords } from './use-plan-words.ts';
 
 const SHOWN = ['changes', 'plan'] as const;
 
+const FIRST_PAGE = { show: 'changes' as (typeof SHOWN)[number], typed: '', page: 1 };
+
 export function VersionDetails({ id, version }: { id: string; version: number }) {
   const { t } = usePlanWords();
-  const [{ show, typed, page }, setShown] = useState({
-    show: 'changes' as (typeof SHOWN)[number],
-    typed: '',
-    page: 1,
-  });
+  const [{ show, typed, page }, setShown] = useState(FIRST_PAGE);
   const [q] = useDebouncedValue(typed.trim(), 200);
   const query = useRead(
     contract.getCapitalVersion,
