@@ -82,6 +82,7 @@ const isFinalVerb = (xs: readonly Item[], at: number): boolean =>
   ) &&
   !/^(?:các|cung|trợ|nâng|trung|sơ|phân)$/.test(xs[at - 1]?.key ?? '');
 
+const PREDICATE_OPENERS = new Set(['tiếp tục', 'vẫn', 'luôn', 'cũng', 'lần', 'dao', 'đã']);
 const PREDICATE =
   /^(?:(?:tiếp tục|vẫn|luôn|cũng) (?:là|giữ|duy trì|đóng|dẫn|có|được)|lần đầu tiên|dao động|đã (?:về đích|cán đích|bứt phá))(?: |$)/;
 
@@ -96,9 +97,7 @@ export function beforePredicate(xs: Item[]): Item[] {
   )
     return xs.slice(0, -1);
   const opens = (i: number): string => `${xs[i]?.key} ${xs[i + 1]?.key} ${xs[i + 2]?.key}`;
-  const at = xs.findIndex(
-    (x, i) => i > 1 && /^(?:tiếp tục|vẫn|luôn|cũng|lần|dao|đã)$/.test(x.key) && PREDICATE.test(opens(i)),
-  );
+  const at = xs.findIndex((x, i) => i > 1 && PREDICATE_OPENERS.has(x.key) && PREDICATE.test(opens(i)));
   const isSubject =
     at > 0 &&
     matchItems(ACTORS, xs, 0) === 0 &&
@@ -113,7 +112,7 @@ const MAX_NAME_WORDS = 7;
  * name the figure after them.
  */
 export function lastDeeds(xs: Item[]): Item[] {
-  if (wordCount(xs) <= MAX_NAME_WORDS || startsWithHead(xs) || matchItems(DEEDS, xs, 0) > 0) return xs;
+  if (startsWithHead(xs) || wordCount(xs) <= MAX_NAME_WORDS || matchItems(DEEDS, xs, 0) > 0) return xs;
   let from = xs.length;
   for (let end = from; ; end = /^(?:,|và)$/.test(xs[from - 1]?.key ?? '') ? from - 1 : from) {
     const front = xs.slice(0, end);

@@ -291,6 +291,9 @@ const SUBJECT_OPENERS = new Map<string, readonly string[]>([
   ['về', ['mang']],
 ]);
 
+/** The only plain words that `cutFront` has to look at. */
+const CUTTING_WORDS = new Set(['nên', ...PURPOSES.keys(), ...SUBJECT_OPENERS.keys()]);
+
 /** "Dù [lượng khách]", "mưa lớn làm cho [giá rau]", "Cục Thống kê công bố [chỉ số giá]": a quantity is the subject after it. */
 function opensSubject(xs: readonly Item[], at: number): boolean {
   const key = xs[at]?.key ?? '';
@@ -307,6 +310,7 @@ function cutFront(xs: readonly Item[]): number {
   for (let i = xs.length - 1; i >= 0; i--) {
     const item = xs[i];
     if (item === undefined) break;
+    if (item.t === 'word' && !CUTTING_WORDS.has(item.key)) continue;
     if (isMark(item, ')')) brackets++;
     else if (isMark(item, '(')) brackets--;
     if (brackets > 0) continue;

@@ -4,7 +4,9 @@ import type { PhraseTable } from './lexicon/phrases.ts';
 
 /** How many items from `at` a phrase of the table covers exactly; 0 for none. */
 export function matchItems(table: PhraseTable<unknown>, items: readonly Item[], at: number): number {
-  const opening = items[at]?.key ?? '';
+  const item = items[at];
+  if (item === undefined || (item.t !== 'word' && item.t !== 'lex')) return 0;
+  const opening = item.key;
   const space = opening.indexOf(' ');
   const entries = table.get(space < 0 ? opening : opening.slice(0, space));
   if (entries === undefined) return 0;

@@ -13,6 +13,8 @@ export type Numeral = {
 /** Longer than any figure a public body prints; beyond it the digits are an identifier or rubbish. */
 const MAX_DIGITS = 24;
 
+const PLAIN = /^[1-9]\d*(?:,\d?[1-9])?$/;
+
 const trim = (whole: string, fraction = ''): DecimalString => {
   const w = whole.replace(/^0+(?=\d)/, '');
   const f = fraction.replace(/0+$/, '');
@@ -21,6 +23,8 @@ const trim = (whole: string, fraction = ''): DecimalString => {
 
 export function readNumeral(text: string): Numeral | null {
   if (text.length > MAX_DIGITS) return null;
+  // most numerals are whole or have one or two decimals, and so have one reading
+  if (PLAIN.test(text)) return { value: text.replace(',', '.') };
   const parts = text.split(/[.,]/);
   if (parts.length === 1) return { value: trim(text) };
   const marks = text.replace(/\d/g, '');

@@ -247,8 +247,8 @@ function finish(conjunct: Item[], region: Region): void {
     xs = xs.slice(1);
   }
   region.plan = isPlanName(conjunct);
-  const verb = stripFront(conjunct)[0];
-  if (region.plan && verb?.t === 'lex' && verb.lex.cls === 'verb') {
+  const verb = region.plan ? stripFront(conjunct)[0] : undefined;
+  if (verb?.t === 'lex' && verb.lex.cls === 'verb') {
     if (verb.lex.sense === 'exceed') region.planVerb = 'vs_plan_pct';
     else if (verb.lex.sense === 'level') region.planVerb = 'pct_of_plan';
   }
@@ -354,6 +354,8 @@ const PLANNED_WORK = /^(?:khai thác|trồng|xây|làm|đào tạo|nuôi|thả|t
 
 /** "kế hoạch đề ra", "Nghị quyết", "mục tiêu đại hội là", "chỉ tiêu giao". */
 function isPlanName(xs: readonly Item[]): boolean {
+  if (!xs.some((x) => x.t === 'lex' && x.lex.cls !== 'fixed') && !xs.some((x) => x.key === 'yêu'))
+    return false;
   const words = xs.filter((x) => x.t !== 'time' && x.t !== 'mark');
   // "trong khi yêu cầu [là 43%]"
   const last = words.slice(words[0]?.key === 'trong khi' ? 1 : 0);
