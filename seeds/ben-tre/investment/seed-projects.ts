@@ -30,7 +30,7 @@ const draftKeyProjects = (units: Units): ProjectDraft[] =>
         kind: 'key_work',
         ownerUnitId: mustGet(units, owner),
         contributorIds: others.map((code) => mustGet(units, code)),
-        investor: 'Ban Quản lý dự án (minh họa)',
+        investor: 'Ban Quản lý dự án tỉnh',
         totalCost,
         latitude: position[0],
         longitude: position[1],
