@@ -1,11 +1,17 @@
 // Tabs that link related pages.
 import { Link, type LinkProps } from '@tanstack/react-router';
 
+/** On a narrow screen the tabs scroll sideways; the current one starts in view. */
+const centreCurrent = (nav: HTMLElement | null): void => {
+  const current = nav?.querySelector<HTMLElement>('[aria-current]');
+  if (nav && current) nav.scrollLeft = current.offsetLeft - (nav.clientWidth - current.offsetWidth) / 2;
+};
+
 type Tab = { to: LinkProps['to']; text: string };
 
 export function PageTabs({ label, tabs }: { label: string; tabs: readonly Tab[] }) {
   return (
-    <nav className="row no-print" aria-label={label} style={{ marginBottom: 14 }}>
+    <nav ref={centreCurrent} className="page-tabs no-print" aria-label={label}>
       {tabs.map(({ to, text }) => (
         <Link
           key={to}
