@@ -63,6 +63,7 @@ export function TrendTable({ trends }: { trends: Trends }) {
   const hasSum = trends.years.length > 1;
   const heads = [...trends.years.map(({ year }) => String(year)), ...(hasSum ? [t('allYears')] : [])];
   const lines = linesOf(trends, by, t, lang).map((line) => (hasSum ? withSum(line) : line));
+  const isReported = (at: number) => trends.years[at]?.month !== 0;
   const title = t(`title_${by}`);
   return (
     <section className="card tbl" aria-label={title}>
@@ -80,7 +81,14 @@ export function TrendTable({ trends }: { trends: Trends }) {
           }
         />
       </div>
-      <Matrix caption={title} corner={t(by)} heads={heads} lines={lines} years={trends.years.length} />
+      <Matrix
+        caption={title}
+        corner={t(by)}
+        heads={heads}
+        lines={lines}
+        years={trends.years.length}
+        isReported={isReported}
+      />
       <div className="analysis-foot">
         <TakeTable
           title={title}
@@ -97,8 +105,8 @@ export function TrendTable({ trends }: { trends: Trends }) {
           ]}
           rows={lines.map(({ name, cells }) => [
             name,
-            ...cells.flatMap((cell) =>
-              cell ? [toBillions(cell.planned), toBillions(cell.paid)] : [null, null],
+            ...cells.flatMap((cell, at) =>
+              cell ? [toBillions(cell.planned), isReported(at) ? toBillions(cell.paid) : null] : [null, null],
             ),
           ])}
         />
@@ -107,9 +115,16 @@ export function TrendTable({ trends }: { trends: Trends }) {
   );
 }
 
-type MatrixProps = { caption: string; corner: string; heads: string[]; lines: Line[]; years: number };
+type MatrixProps = {
+  caption: string;
+  corner: string;
+  heads: string[];
+  lines: Line[];
+  years: number;
+  isReported: (at: number) => boolean;
+};
 
-function Matrix({ caption, corner, heads, lines, years }: MatrixProps) {
+function Matrix({ caption, corner, heads, lines, years, isReported }: MatrixProps) {
   const { billions } = useAmounts();
   const scale = largestOf(
     lines.flatMap(({ cells, look }) =>
@@ -142,7 +157,7 @@ function Matrix({ caption, corner, heads, lines, years }: MatrixProps) {
               <td>{name}</td>
               {cells.map((cell, at) => (
                 <td key={heads[at]} className="num">
-                  {cell ? billions(cell.paid) : '–'}
+                  {cell && isReported(at) ? billions(cell.paid) : '–'}
                   {cell && <span className="muted"> / {billions(cell.planned)}</span>}
                   {cell && !look && at < years && (
                     <MoneyBar

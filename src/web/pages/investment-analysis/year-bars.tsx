@@ -31,7 +31,8 @@ export function YearBars({ trends: { years, total }, range }: { trends: Trends; 
             <b>{year}</b>
             <MoneyBar scale={scale} paid={paid} planned={toDecimalString(decimal(planned).minus(paid))} />
             <span>
-              {billions(paid)} / {billions(planned)} · <b>{percent(month ? rate : null)}</b>
+              {month ? billions(paid) : '–'} / {billions(planned)}
+              {month > 0 && <b> · {percent(rate)}</b>}
               <span className="small muted">
                 {month ? t('through', { month: monthOf(year, month) }) : t('unreportedYear')}
               </span>
