@@ -19,7 +19,7 @@ export function AuditPage() {
   const ts = useWords(shared);
   const lang = useLang();
   const search = auditRoute.useSearch();
-  const navigate = useNavigate();
+  const navigate = useNavigate({ from: '/audit' });
   const { actorId, verb, objectType, objectId, text, from, to } = search;
   const filter: AuditSearch = { actorId, verb, objectType, objectId, text, from, to };
   const setFilter = (change: AuditSearch) => {
