@@ -21,6 +21,7 @@ export const words = defineWords('disbursements', {
     noneVisible: 'Không có dự án nào của bạn trong kế hoạch năm {{year}}',
     noneVisibleWhy:
       'Trang này chỉ hiện các dự án do đơn vị của bạn chủ trì hoặc phối hợp. Số liệu đã công bố của cả tỉnh có ở trang công khai.',
+    seePublic: 'Xem danh mục dự án công khai',
     range: '{{from}}–{{to}} trong {{total}}',
     previous: 'Trang trước',
     next: 'Trang sau',
@@ -227,6 +228,7 @@ export const words = defineWords('disbursements', {
     noneVisible: 'None of your projects is in the plan of {{year}}',
     noneVisibleWhy:
       'This page shows the projects that your units lead or contribute to. The published figures of the province are on the public pages.',
+    seePublic: 'See the public list of projects',
     range: '{{from}}–{{to}} of {{total}}',
     previous: 'Previous',
     next: 'Next',

@@ -9,7 +9,7 @@ import { LinkButton } from '../../../components/link-button.tsx';
 import { PageHead } from '../../../components/page-head.tsx';
 import { Await, Empty } from '../../../components/states.tsx';
 import { useWords } from '../../../i18n.ts';
-import { useMay } from '../../../session.ts';
+import { useMay, useMe } from '../../../session.ts';
 import { useRead } from '../../../use-endpoint.ts';
 import { words as shared } from '../../../words.ts';
 import { SheetsMenu } from '../../capital-sheets/sheets-menu.tsx';
@@ -43,11 +43,7 @@ function Year({ year }: { year: number }) {
   const query = useRead(contract.getDisbursementSummary, cutOff, { keep: true });
   const reconciliation = useRead(contract.getDisbursementReconciliation, cutOff);
   const summary = query.data && hasFigures(query.data) ? query.data : null;
-  const empty = query.data?.planId ? (
-    <Empty title={t('noneVisible', { year })}>{t('noneVisibleWhy')}</Empty>
-  ) : (
-    <NoPlan year={year} />
-  );
+  const empty = query.data?.planId ? <NoneVisible year={year} /> : <NoPlan year={year} />;
   return (
     <>
       <PageHead
@@ -83,6 +79,19 @@ function Year({ year }: { year: number }) {
         )}
       </Await>
     </>
+  );
+}
+
+function NoneVisible({ year }: { year: number }) {
+  const t = useWords(words);
+  const { slug } = useMe().body;
+  return (
+    <Empty
+      title={t('noneVisible', { year })}
+      actions={<a href={`/cong-khai/${slug}/du-an`}>{t('seePublic')}</a>}
+    >
+      {t('noneVisibleWhy')}
+    </Empty>
   );
 }
 
