@@ -4,11 +4,11 @@ import { Button } from '@mantine/core';
 import { useState } from 'react';
 import { contract, lastYearOf, type PlanSummary } from '../../../features/financial-plans/contract.ts';
 import { PageHead } from '../../components/page-head.tsx';
-import { Await, Empty } from '../../components/states.tsx';
+import { Await, Empty, Loading } from '../../components/states.tsx';
 import { useWords } from '../../i18n.ts';
 import { useMay } from '../../session.ts';
 import { useRead } from '../../use-endpoint.ts';
-import { useChosenYear } from '../../use-overview.ts';
+import { useChosenYear, useOverview } from '../../use-overview.ts';
 import { InvestmentTabs } from '../investment/investment-tabs.tsx';
 import { CreateDialog } from './create-dialog.tsx';
 import { PlanView } from './plan-view.tsx';
@@ -23,13 +23,15 @@ const choosePlan = (plans: readonly PlanSummary[], year: number | undefined): Pl
 
 export function FinancialPlanPage() {
   const search = financialPlanRoute.useSearch();
-  const year = useChosenYear();
+  const overview = useOverview();
+  const year = useChosenYear() ?? overview.data?.year;
   const list = useRead(contract.listFinancialPlans, {});
   const [isCreating, setIsCreating] = useState(false);
   const create = () => setIsCreating(true);
   return (
     <Await query={list}>
       {({ plans }) => {
+        if (!search.plan && year === undefined && overview.isPending) return <Loading />;
         const id = search.plan ?? choosePlan(plans, year)?.id;
         return (
           <>
