@@ -22,7 +22,7 @@ const selectPaidToDate = async ({ db }: Context, year: number): Promise<Map<stri
   return new Map(rows.map(({ id, paid }) => [id, paid]));
 };
 
-const listKeyProjects: Verb<typeof contract.listKeyProjects> = async (ctx, { year }) => {
+export const listKeyProjects: Verb<typeof contract.listKeyProjects> = async (ctx, { year }) => {
   const details = await listProjectDetails(ctx, { kind: 'key_work' });
   const { summary, projects: figures } = await readDisbursementYear(ctx, { year });
   const moneyOf = new Map(figures.map((one) => [one.id, one]));
