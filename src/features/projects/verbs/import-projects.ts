@@ -1,9 +1,11 @@
 // Imports a sheet of projects with the sheets of their milestones, sources and decisions. A known code updates that
 // project, an unknown one creates it. All rows are imported, or none.
+
 import { toPaperProblem } from '../../../formats/paper-problem.ts';
 import { readHeadedRows, readSheets } from '../../../formats/read/index.ts';
 import { foldLabel } from '../../../kernel/folding.ts';
 import { locateError } from '../../../kernel/import-errors.ts';
+import { firstOf } from '../../../kernel/must-get.ts';
 import { type FieldError, invalidField } from '../../../kernel/problem.ts';
 import { selectUnits } from '../../people/index.ts';
 import type { PreparationsOf, Verb } from '../../slice.ts';
@@ -75,9 +77,13 @@ export const importProjects: Verb<typeof contract.importProjects> = async (
     sources: sources.get(code) ?? [],
     decisions: decisions.get(code) ?? [],
   });
+  // A row that only repeats another is harmless; two different rows with one code are refused.
+  const distinct = [...Map.groupBy(projects, ({ values }) => JSON.stringify(values)).values()].map((same) =>
+    firstOf(same),
+  );
   const saved = await saveProjectsFrom(
     ctx,
-    projects.map((cells) => ({ cells, row: cells.row, code: cells.values.code ?? '' })),
+    distinct.map((cells) => ({ cells, row: cells.row, code: cells.values.code ?? '' })),
     async ({ cells }, before) => ({
       ...(await fieldsFrom(ctx, cells, { before: before?.project ?? null, book })),
       ...partsFrom(partsOf(codeOf(cells)), before?.fields),
@@ -86,7 +92,11 @@ export const importProjects: Verb<typeof contract.importProjects> = async (
   );
   const count = (outcome: (typeof saved)[number]['outcome']) =>
     saved.filter((one) => one.outcome === outcome).length;
-  return { created: count('created'), updated: count('updated'), unchanged: count('unchanged') };
+  return {
+    created: count('created'),
+    updated: count('updated'),
+    unchanged: count('unchanged') + projects.length - distinct.length,
+  };
 };
 
 export const prepareProjectsImport: PreparationsOf<typeof contract> = {
