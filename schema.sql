@@ -1766,6 +1766,9 @@ END),
   CHECK ((kind = ANY (ARRAY['medium_term'::text, 'yearly'::text])))
 );
 CREATE INDEX capital_plan_created_by ON public.capital_plan USING btree (body_id, created_by);
+CREATE TRIGGER capital_plan_found AFTER INSERT ON public.capital_plan REFERENCING NEW TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION search_follow('capital_plan', 'id');
+CREATE TRIGGER capital_plan_found_anew AFTER UPDATE ON public.capital_plan REFERENCING NEW TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION search_follow('capital_plan', 'id');
+CREATE TRIGGER capital_plan_lost AFTER DELETE ON public.capital_plan REFERENCING OLD TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION search_follow('capital_plan', 'id');
 alter table capital_plan enable row level security;
 alter table capital_plan force row level security;
 create policy body on capital_plan to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
@@ -2853,6 +2856,9 @@ create table financial_plan (
   FOREIGN KEY (body_id) REFERENCES body(id),
   CHECK ((kind = ANY (ARRAY['five_year'::text, 'three_year'::text])))
 );
+CREATE TRIGGER financial_plan_found AFTER INSERT ON public.financial_plan REFERENCING NEW TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION search_follow('financial_plan', 'id');
+CREATE TRIGGER financial_plan_found_anew AFTER UPDATE ON public.financial_plan REFERENCING NEW TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION search_follow('financial_plan', 'id');
+CREATE TRIGGER financial_plan_lost AFTER DELETE ON public.financial_plan REFERENCING OLD TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION search_follow('financial_plan', 'id');
 alter table financial_plan enable row level security;
 alter table financial_plan force row level security;
 create policy body on financial_plan to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
@@ -4630,7 +4636,7 @@ create table search_entry (
   words text not null,
   PRIMARY KEY (body_id, kind, object_id),
   FOREIGN KEY (body_id) REFERENCES body(id),
-  CHECK ((kind = ANY (ARRAY['resolution'::text, 'indicator'::text, 'unit'::text, 'document'::text, 'task'::text, 'project'::text, 'conference'::text, 'announcement'::text, 'person'::text]))),
+  CHECK ((kind = ANY (ARRAY['resolution'::text, 'indicator'::text, 'unit'::text, 'document'::text, 'task'::text, 'project'::text, 'conference'::text, 'announcement'::text, 'person'::text, 'capital_plan'::text, 'financial_plan'::text, 'steering_meeting'::text]))),
   CHECK ((open_to = ANY (ARRAY['everybody'::text, 'seers'::text, 'named'::text])))
 );
 CREATE INDEX search_entry_lexemes ON public.search_entry USING gin (search_lexemes(words, object_id));
@@ -4863,6 +4869,9 @@ create table steering_meeting (
   CHECK (((closed_at IS NULL) OR (figures IS NOT NULL))),
   CHECK (((month >= 1) AND (month <= 13)))
 );
+CREATE TRIGGER steering_meeting_found AFTER INSERT ON public.steering_meeting REFERENCING NEW TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION search_follow('steering_meeting', 'id');
+CREATE TRIGGER steering_meeting_found_anew AFTER UPDATE ON public.steering_meeting REFERENCING NEW TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION search_follow('steering_meeting', 'id');
+CREATE TRIGGER steering_meeting_lost AFTER DELETE ON public.steering_meeting REFERENCING OLD TABLE AS changed FOR EACH STATEMENT EXECUTE FUNCTION search_follow('steering_meeting', 'id');
 alter table steering_meeting enable row level security;
 alter table steering_meeting force row level security;
 create policy body on steering_meeting to plenum_app using ((body_id = ( SELECT plenum_body() AS plenum_body))) with check ((body_id = ( SELECT plenum_body() AS plenum_body)));
@@ -5803,4 +5812,43 @@ UNION ALL
            FROM project_contributor c
           WHERE c.body_id = p.body_id AND c.project_id = p.id)) AS audience,
     0 AS rank
-   FROM project p;
+   FROM project p
+UNION ALL
+ SELECT c.body_id,
+    'capital_plan'::text AS kind,
+    c.id AS object_id,
+        CASE c.kind
+            WHEN 'yearly'::text THEN 'Kế hoạch vốn đầu tư công năm '::text || c.first_year
+            ELSE (('Kế hoạch vốn đầu tư công trung hạn '::text || c.first_year) || '–'::text) || c.last_year
+        END AS title,
+    NULL::text AS label,
+    NULL::text AS also,
+    'everybody'::text AS open_to,
+    '{}'::uuid[] AS audience,
+    - c.first_year AS rank
+   FROM capital_plan c
+UNION ALL
+ SELECT f.body_id,
+    'financial_plan'::text AS kind,
+    f.id AS object_id,
+        CASE f.kind
+            WHEN 'five_year'::text THEN (('Kế hoạch tài chính 5 năm '::text || f.first_year) || '–'::text) || (f.first_year + 4)
+            ELSE (('Kế hoạch tài chính – ngân sách 3 năm '::text || f.first_year) || '–'::text) || (f.first_year + 2)
+        END AS title,
+    NULL::text AS label,
+    NULL::text AS also,
+    'everybody'::text AS open_to,
+    '{}'::uuid[] AS audience,
+    - f.first_year AS rank
+   FROM financial_plan f
+UNION ALL
+ SELECT m.body_id,
+    'steering_meeting'::text AS kind,
+    m.id AS object_id,
+    m.title,
+    NULL::text AS label,
+    NULL::text AS also,
+    'everybody'::text AS open_to,
+    '{}'::uuid[] AS audience,
+    '1900-01-01'::date - m.held_on AS rank
+   FROM steering_meeting m;

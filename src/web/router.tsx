@@ -5,7 +5,7 @@ import { accountRoutes } from './pages/account/routes.tsx';
 import { announcementRoutes } from './pages/announcements/routes.tsx';
 import { approvalRoutes } from './pages/approvals/routes.tsx';
 import { auditRoutes } from './pages/audit/routes.tsx';
-import { capitalPlansRoute } from './pages/capital-plans/routes.tsx';
+import { capitalPlanRoutes } from './pages/capital-plans/routes.tsx';
 import { capitalImportRoute } from './pages/capital-sheets/routes.tsx';
 import { cascadeRoutes } from './pages/cascade/routes.tsx';
 import { compositeRoutes } from './pages/composites/routes.tsx';
@@ -69,7 +69,7 @@ const routeTree = rootRoute.addChildren([
     ...schemeRoutes,
     ...searchRoutes,
     ...taskRoutes,
-    capitalPlansRoute,
+    ...capitalPlanRoutes,
     capitalImportRoute,
     ...projectRoutes,
     keyProjectsRoute,

@@ -31,6 +31,17 @@ describe('the search', () => {
     });
   });
 
+  it('opens the plan that was found, whatever year is shown', async () => {
+    await app.withPage('vanphong', WIDE, async (page) => {
+      await page.goto('/app/search?q=ke hoach von 2020');
+      await page.getByRole('link', { name: 'Kế hoạch vốn đầu tư công năm 2020' }).click();
+      await page.getByRole('heading', { level: 1, name: 'Kế hoạch vốn năm 2020' }).waitFor();
+      await page.goto('/app/search?q=ngan sach 3 nam');
+      await page.getByRole('link', { name: /ngân sách 3 năm 2022–2024/ }).click();
+      await page.getByRole('heading', { level: 1, name: /2022–2024/ }).waitFor();
+    });
+  });
+
   it.each([WIDE, PHONE])('shows results by kind at %i px, or that there are none', async (width) => {
     await app.withPage('vanphong', width, async (page) => {
       await page.goto('/app/search');

@@ -6,7 +6,8 @@ export const records = {
     name: { vi: 'kế hoạch vốn', en: 'capital plan' },
     plural: { vi: 'Kế hoạch vốn', en: 'Capital plans' },
     read: 'investment.read',
-    page: '/investment/plans',
+    page: '/investment/plans/:id',
+    isSearchable: true,
     shownIn: [
       '/api/steering',
       '/api/investment-reports',

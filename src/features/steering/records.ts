@@ -13,6 +13,8 @@ export const records = {
     plural: { vi: 'Cuộc họp Ban chỉ đạo', en: 'Meetings of the steering group' },
     read: 'investment.read',
     page: '/investment/steering/:id',
+    isSearchable: true,
+    hasReaders: true,
     shownIn: ['/api/steering', '/api/notices'],
     isApartFromFigures: true,
   },

@@ -2,8 +2,10 @@
 import { type Expression, sql } from 'kysely';
 import type { Context } from '../../../store/context.ts';
 import { readerOf, visibleTo as visibleDocument } from '../../documents/index.ts';
+import { seesFinancialDrafts } from '../../financial-plans/index.ts';
 import { visibleProject } from '../../projects/index.ts';
 import type { NarrowedName } from '../../records.ts';
+import { maySeeMeetings } from '../../steering/index.ts';
 import { visibleTask } from '../../tasks/index.ts';
 import type { Kind } from '../contract.ts';
 import type { Found, SearchWords } from '../rules.ts';
@@ -34,6 +36,13 @@ const READABLE: Record<NarrowedName, (ctx: Context) => Expression<unknown>> = {
       .select('p.id')
       .where('p.id', '=', sql<string>`entry.id`)
       .where(visibleProject(ctx)),
+  financial_plan: (ctx) =>
+    ctx.db
+      .selectFrom('financial_plan')
+      .select('financial_plan.id')
+      .where('financial_plan.id', '=', sql<string>`entry.id`)
+      .$if(!seesFinancialDrafts(ctx), (query) => query.where('is_draft', '=', false)),
+  steering_meeting: (ctx) => sql`(select where ${maySeeMeetings(ctx)})`,
 };
 
 /** The limit of one keeps the planner from reading the whole table to join a few entries. */

@@ -1,3 +1,4 @@
+import { sql } from 'kysely';
 import type { Context } from '../../../store/context.ts';
 import { seesAllProjects } from '../../capital-plans/index.ts';
 import type { Group, MemberRole } from '../contract.ts';
@@ -21,5 +22,10 @@ export const listMemberIds = async (ctx: Context): Promise<string[]> =>
   (await findGroup(ctx))?.members.flatMap(({ personId }) => personId ?? []) ?? [];
 
 /** A meeting shows every project, so a person of one unit sees it only as a member of the group. */
+export const maySeeMeetings = (ctx: Context) =>
+  seesAllProjects(ctx)
+    ? sql<boolean>`true`
+    : sql<boolean>`exists (select from steering_member where person_id = ${ctx.actor?.personId})`;
+
 export const seesMeetings = async (ctx: Context): Promise<boolean> =>
-  seesAllProjects(ctx) || (await listMemberIds(ctx)).some((id) => id === ctx.actor?.personId);
+  (await ctx.db.selectNoFrom(maySeeMeetings(ctx).as('may')).executeTakeFirstOrThrow()).may;

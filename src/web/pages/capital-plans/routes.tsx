@@ -19,3 +19,11 @@ export const capitalPlansRoute = createRoute({
   validateSearch: (search: Record<string, unknown>): PlanSearch => PlanSearch.parse(search),
   component: lazyRouteComponent(() => import('./plans-page.tsx'), 'PlansPage'),
 });
+
+export const capitalPlanRoute = createRoute({
+  getParentRoute: () => shellRoute,
+  path: '/investment/plans/$id',
+  component: lazyRouteComponent(() => import('./plan-address.tsx'), 'PlanAddress'),
+});
+
+export const capitalPlanRoutes = [capitalPlansRoute, capitalPlanRoute] as const;

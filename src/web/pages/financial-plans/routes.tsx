@@ -1,4 +1,4 @@
-import { createRoute, lazyRouteComponent } from '@tanstack/react-router';
+import { createRoute, lazyRouteComponent, redirect } from '@tanstack/react-router';
 import { z } from 'zod';
 import { shellRoute } from '../../shell-route.tsx';
 
@@ -20,4 +20,13 @@ export const financialPlanRoute = createRoute({
   component: lazyRouteComponent(() => import('./financial-plan-page.tsx'), 'FinancialPlanPage'),
 });
 
-export const financialPlanRoutes = [financialPlanRoute] as const;
+/** The address in search results and the audit log. */
+const planByIdRoute = createRoute({
+  getParentRoute: () => shellRoute,
+  path: '/investment/financial-plan/$id',
+  beforeLoad: ({ params }): never => {
+    throw redirect({ to: '/investment/financial-plan', search: { plan: params.id }, replace: true });
+  },
+});
+
+export const financialPlanRoutes = [financialPlanRoute, planByIdRoute] as const;
