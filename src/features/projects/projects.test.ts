@@ -245,6 +245,18 @@ describe('the workbook', () => {
     ).toMatchObject(added);
   });
 
+  it('takes a repeated row once, and refuses two different rows with one code', async () => {
+    const world = await newWorld();
+    await enter(world);
+    const send = (last: string) =>
+      world.upload('nga', contract.importProjects, {
+        name: 'du-an.csv',
+        bytes: `Mã;Tên công trình, dự án\nCT-01;Cầu mới\nCT-01;${last}`,
+      });
+    expect((await send('Đường mới')).body.errors).toMatchObject([{ code: 'twice' }]);
+    expect((await send('Cầu mới')).body).toEqual({ created: 0, updated: 1, unchanged: 1 });
+  });
+
   it('names the sheet and row of a wrong source', async () => {
     const world = await newWorld();
     await enter(world);
