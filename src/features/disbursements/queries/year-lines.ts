@@ -2,7 +2,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import { mustGet } from '../../../kernel/must-get.ts';
 import type { Context } from '../../../store/context.ts';
-import { CAPITAL_KINDS, SOURCES, type Source } from '../../capital-plans/index.ts';
+import { CAPITAL_KINDS, SOURCES, type Source, seesAllProjects } from '../../capital-plans/index.ts';
 import { visibleProject } from '../../projects/index.ts';
 import { MONTHS } from '../rules/calendar.ts';
 import { type Dong, toDong } from '../rules/dong.ts';
@@ -22,6 +22,19 @@ export const fromVisibleLines = (ctx: Context, planId: string) =>
       join.onRef('s.line_id', '=', 'l.id').on('s.plan_id', '=', planId),
     )
     .where('l.plan_id', '=', planId);
+
+/** `capital_line as l` alone, for sums that need no column of the project. */
+export const fromCountedLines = (ctx: Context, planId: string) =>
+  ctx.db
+    .selectFrom('capital_line as l')
+    .where('l.plan_id', '=', planId)
+    .$if(!seesAllProjects(ctx), (query) =>
+      query.where(
+        'l.project_id',
+        'in',
+        ctx.db.selectFrom('project as p').select('p.id').where(visibleProject(ctx)),
+      ),
+    );
 
 const inMonth = (column: 'accepted' | 'paid' | 'advance' | 'registered' | 'versions', month: number) =>
   sql`${sql.ref(`s.${column}`)}[${sql.lit(month)}]`;
@@ -125,7 +138,9 @@ export const selectProjects = async (
 /** Over the lines that count in the rates: cumulative payments up to the cut-off, registered amounts after it. */
 export const selectMonthSums = async (ctx: Context, planId: string, cutOff: number): Promise<Dong[]> => {
   const terms = MONTHS.map((month) => sql`sum(${inMonth(month <= cutOff ? 'paid' : 'registered', month)})`);
-  const { sums } = await fromVisibleLines(ctx, planId)
+  const { sums } = await fromCountedLines(ctx, planId)
+    .innerJoin('disbursement_series as s', 's.line_id', 'l.id')
+    .where('s.plan_id', '=', planId)
     .select(sql<string>`array[${sql.join(terms)}]::text`.as('sums'))
     .where('l.kind', '=', 'current')
     .where('l.source', '<>', 'own_revenue')

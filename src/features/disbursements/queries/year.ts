@@ -8,8 +8,9 @@ import type { Source } from '../../capital-plans/index.ts';
 import { seesAllProjects } from '../../capital-plans/index.ts';
 import { DEFAULT_SCHEDULE, type Schedule } from '../rules/calendar.ts';
 import { toDong } from '../rules/dong.ts';
+import type { CutOff, Project } from '../rules/signals.ts';
 import type { Decided, YearData } from '../rules/summary.ts';
-import { fromVisibleLines, type LineFilter, selectProjects } from './year-lines.ts';
+import { fromCountedLines, type LineFilter, selectProjects } from './year-lines.ts';
 
 type Db = Kysely<Database>;
 export type YearPlan = { id: string; year: number; illustrative: boolean; schedule: Schedule };
@@ -39,7 +40,7 @@ export const getYearPlan = async (db: Db, year: number): Promise<YearPlan> => {
  */
 const selectLatestMonth = async (ctx: Context, planId: string): Promise<number> => {
   const median = sql`percentile_disc(0.5) within group (order by l.reported_month desc)`;
-  const { month } = await fromVisibleLines(ctx, planId)
+  const { month } = await fromCountedLines(ctx, planId)
     .select(
       sql<
         number | null
@@ -63,11 +64,26 @@ const selectDecided = async (db: Db, planId: string): Promise<Decided[]> =>
     added: toDong(row.added),
   }));
 
-export const selectYear = async (
+type ChosenMonth = { year: number; month?: number | undefined };
+
+/** What a list needs of the year. */
+export const selectFilteredProjects = async (
   ctx: Context,
-  cutOff: { year: number; month?: number | undefined },
-  filter: LineFilter = {},
-): Promise<YearData> => {
+  { year, month: chosen }: ChosenMonth,
+  filter: LineFilter,
+): Promise<CutOff & { projects: Project[] }> => {
+  const plan = await findYearPlan(ctx.db, year);
+  const month = chosen ?? (plan ? await selectLatestMonth(ctx, plan.id) : 0);
+  return {
+    year,
+    month,
+    today: localDay(ctx.now),
+    schedule: plan?.schedule ?? DEFAULT_SCHEDULE,
+    projects: plan ? await selectProjects(ctx, plan.id, month, filter) : [],
+  };
+};
+
+export const selectYear = async (ctx: Context, cutOff: ChosenMonth): Promise<YearData> => {
   const plan = await findYearPlan(ctx.db, cutOff.year);
   const isPartial = !seesAllProjects(ctx);
   const latestMonth = plan ? await selectLatestMonth(ctx, plan.id) : 0;
@@ -81,7 +97,7 @@ export const selectYear = async (
     planId: plan?.id ?? null,
     illustrative: plan?.illustrative ?? false,
     isPartial,
-    projects: plan ? await selectProjects(ctx, plan.id, month, filter) : [],
+    projects: plan ? await selectProjects(ctx, plan.id, month, {}) : [],
     decided: plan && !isPartial ? await selectDecided(ctx.db, plan.id) : [],
   };
 };

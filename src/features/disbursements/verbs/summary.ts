@@ -3,7 +3,7 @@ import { fold } from '../../../kernel/folding.ts';
 import type { Context } from '../../../store/context.ts';
 import type { Verb } from '../../slice.ts';
 import type { contract, ProjectFigures, Summary } from '../contract.ts';
-import { selectYear } from '../queries/year.ts';
+import { selectFilteredProjects, selectYear } from '../queries/year.ts';
 import { selectMonthSums } from '../queries/year-lines.ts';
 import { descending } from '../rules/dong.ts';
 import { type Assessment, assessProjects, rateOf, toProjectFigures } from '../rules/signals.ts';
@@ -53,7 +53,7 @@ export const listDisbursementProjects: Verb<typeof contract.listDisbursementProj
   input,
 ) => {
   const { q, unitId, source, sector, pace, signal, offset } = input;
-  const data = await selectYear(ctx, input, { unitId, source, sector, folded: q && fold(q) });
+  const data = await selectFilteredProjects(ctx, input, { unitId, source, sector, folded: q && fold(q) });
   const found = assessProjects(data.projects, data).filter(
     (one) =>
       (!pace || (pace === 'slow' ? one.pace !== 'on_track' : one.pace === pace)) &&
