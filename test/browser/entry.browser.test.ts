@@ -21,6 +21,10 @@ const open = async (page: Page) => {
 const cellAt = (page: Page, row: number) => page.locator(`[data-row="${row}"][data-column="1"]`);
 const figureIn = (page: Page, row: number) => cellAt(page, row).locator('.figure').textContent();
 
+/** The grid does not offer indicators that are filled from other records. */
+const shownOf = (indicators: { id: string; code: string; feed?: string }[]) =>
+  indicators.filter(({ feed }) => !feed);
+
 /** Saved, possibly with a warning that the figure is unlike those around it. */
 const SAVED = /đã lưu|bất thường/;
 
@@ -103,7 +107,7 @@ describe('the entry grid', () => {
       ).json();
       const { values } = await (
         await context.request.get(
-          `/api/values/history?period=2022&unitId=${grid.unit.id}&indicatorId=${grid.rows[8].id}`,
+          `/api/values/history?period=2022&unitId=${grid.unit.id}&indicatorId=${shownOf(grid.rows)[8]?.id}`,
         )
       ).json();
       const saved = (values as { value: string; reason: string | null }[]).map((one) => [
@@ -300,7 +304,7 @@ describe('the .xlsx form', () => {
       ]);
       expect(download.suggestedFilename()).toMatch(/^so-lieu-.*-2022\.xlsx$/);
       const { indicators } = await (await context.request.get('/api/indicators')).json();
-      const [first, second] = indicators.slice(6) as { code: string }[];
+      const [first, second] = shownOf(indicators).slice(6);
       await page.locator('input[type=file]').setInputFiles({
         name: 'so.csv',
         mimeType: 'text/csv',

@@ -32,6 +32,8 @@ const Row = z.object({
   ownerUnitId: Id.nullable(),
   /** Formula indicators are computed and cannot be entered. */
   formula: z.string().nullable(),
+  /** Set while its figures are computed from other records. */
+  feed: z.string().optional(),
 });
 export type GridRow = z.output<typeof Row>;
 

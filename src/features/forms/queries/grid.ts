@@ -61,7 +61,7 @@ export const listCurrentValues = async (
         v.indicator_id as "indicatorId", v.unit_id as "unitId", v.period, v.value, v.kind, v.vintage
       from indicator_value v
       where v.body_id = plenum_body() and v.unit_id = ${uuids(units)} and v.period = ${texts(periods)}
-        and v.superseded_at is null and v.kind <> 'forecast' and v.value is not null
+        and v.superseded_at is null and v.kind <> 'forecast' and v.value is not null and v.source_page is null
       -- The order of compareStanding() in features/indicators/rules.ts.
       order by v.indicator_id, v.unit_id, v.period,
         array_position('{final,provisional,estimate}', v.vintage), array_position('{actual,estimate}', v.kind)`.execute(
@@ -84,7 +84,7 @@ export const findUsualSort = async (
       select v.kind, case when v.period = ${period} then v.vintage else 'estimate' end as vintage, v.period = ${period} as "isOwn"
       from indicator_value v
       where v.body_id = plenum_body() and v.unit_id = ${uuids(units)} and v.period = ${texts([period, ...beside])}
-        and v.superseded_at is null and v.kind <> 'forecast' and v.value is not null
+        and v.superseded_at is null and v.kind <> 'forecast' and v.value is not null and v.source_page is null
       group by 1, 2, 3
       order by 3 desc, count(*) desc, max(v.reported_at) desc limit 1`.execute(db)
   ).rows[0] ?? null;

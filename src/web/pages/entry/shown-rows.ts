@@ -11,14 +11,16 @@ export type Show = (typeof SHOWS)[number];
 type Context = { period: string; isRoot: boolean; mayEnter: (row: GridRow, unitId: string) => boolean };
 
 /**
- * Rows that match the period and that the person may edit. For units below the root only those with any data, because
- * a district does not report the whole catalogue. Null if no rows are left.
+ * Rows that match the period, that the person may edit and that are not filled from other records. For units below the
+ * root only those with any data, because a district does not report the whole catalogue. Null if no rows are left.
  */
 const usualRows = (grid: Grid, { period, isRoot, mayEnter }: Context): ReadonlySet<string> | null => {
   const selected = getPeriod(period);
   const mine = grid.rows.filter(
     (row) =>
-      fitsFrequency(selected, row.frequency) && grid.columns.some(({ unit }) => mayEnter(row, unit.id)),
+      !row.feed &&
+      fitsFrequency(selected, row.frequency) &&
+      grid.columns.some(({ unit }) => mayEnter(row, unit.id)),
   );
   const { cells, dues, locks, firmer, before, totals } = grid;
   const known = new Set(
