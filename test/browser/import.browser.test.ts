@@ -30,8 +30,8 @@ describe('a spreadsheet of another shape', () => {
     await app.withPage('vanphong', WIDE, async (page, context) => {
       const { indicators } = await (await context.request.get('/api/indicators')).json();
       const yearly = (
-        indicators as { code: string; frequency: string; decimals: number; formula: string | null }[]
-      ).filter((one) => one.frequency === 'year' && one.formula === null);
+        indicators as { code: string; frequency: string; formula: string | null; feed?: string }[]
+      ).filter((one) => one.frequency === 'year' && one.formula === null && !one.feed);
       const [first, second] = yearly;
       await page.goto('/app/entry?period=2022&year=2021');
       await page.getByRole('link', { name: 'Bảng tính khác: ghép cột' }).click();
