@@ -93,7 +93,7 @@ for (const { name, who, page: path, of } of PICTURES) {
   const id = of ? await findFirst(page, of) : '';
   await page.goto(`/app${path.replace(':id', id)}`);
   await page.locator('h1, h2').first().waitFor();
-  await page.locator('.progress-line').waitFor({ state: 'detached' });
+  await page.locator('.progress-line').first().waitFor({ state: 'detached' });
   // Charts and lists that load after the heading.
   await page.waitForTimeout(1500);
   await page.screenshot({ path: `${FOLDER}/${name}.png` });
