@@ -1,7 +1,7 @@
 // Tabs that link related pages.
 import { Link, type LinkProps } from '@tanstack/react-router';
 
-/** On a narrow screen the tabs scroll sideways; the current one starts in view. */
+/** On a phone the tabs scroll sideways; the current one starts in view. */
 const centreCurrent = (nav: HTMLElement | null): void => {
   const current = nav?.querySelector<HTMLElement>('[aria-current]');
   if (nav && current) nav.scrollLeft = current.offsetLeft - (nav.clientWidth - current.offsetWidth) / 2;
