@@ -48,7 +48,7 @@ export function readCounts(
   let total: number | null = null;
   let paragraph = -1;
   for (const sentence of sentences) {
-    const mentions = findMentions(text, sentence.items);
+    const mentions = findMentions(text, sentence);
     // Labelled numbers stand on lines of their own below their total.
     if (sentence.paragraph !== paragraph && mentions[0]?.label === undefined) total = null;
     paragraph = sentence.paragraph;

@@ -1,7 +1,7 @@
 // Finds the numbers of a sentence that count targets, and the total that they are counted out of.
 import type { CountBand } from '../../facts.ts';
 import { endOf, startOf } from '../text/spans.ts';
-import type { Item } from '../tokens/items.ts';
+import type { Item, Sentence } from '../tokens/items.ts';
 import { bandOf } from './bands.ts';
 
 export type Mention = {
@@ -101,8 +101,8 @@ function withLaterTotal(text: string, items: readonly Item[], mentions: Mention[
   return mentions.filter((_, k) => k !== at).map((one) => (one.rest ? one : { ...one, total }));
 }
 
-export function findMentions(text: string, items: readonly Item[]): Mention[] {
-  if (!/tiêu/iu.test(text.slice(startOf(items, 0), endOf(items, items.length - 1)))) return [];
+export function findMentions(text: string, { items, opening, end }: Sentence): Mention[] {
+  if (!/tiêu/iu.test(text.slice(opening, end))) return [];
   const mentions: Mention[] = [];
   let total: number | null = null;
   for (let at = 0; at < items.length; at++) {

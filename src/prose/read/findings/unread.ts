@@ -3,7 +3,7 @@ import type { Finding } from '../../facts.ts';
 import { isUiLine } from '../grammar/judge.ts';
 import { isLex } from '../grammar/phrase.ts';
 import { type Draft, withoutScale } from '../site.ts';
-import type { Spanned } from '../text/spans.ts';
+import { byStart, countBefore, type Spanned } from '../text/spans.ts';
 import type { Figure } from '../tokens/figures.ts';
 import type { Item, Sentence } from '../tokens/items.ts';
 
@@ -34,17 +34,16 @@ export function unreadFigures(
     sorted.push(draft);
     for (const { span } of draft.relations) if (span !== undefined) sorted.push(span);
   }
-  sorted.sort((a, b) => a.start - b.start);
+  sorted.sort(byStart);
   let next = 0;
   let covered = 0;
-  for (const { items } of sentences) {
-    for (const [at, item] of items.entries()) {
-      if (item.t !== 'figure') continue;
+  for (const { items, figures } of sentences) {
+    for (const item of figures) {
       for (let one = sorted[next]; one !== undefined && one.start <= item.start; one = sorted.at(++next))
         covered = Math.max(covered, one.end);
       if (
         (item.start >= covered || beside.has(item.start)) &&
-        isWorthChecking(item.figure, items[at - 1]) &&
+        isWorthChecking(item.figure, items[countBefore(items, item.start) - 1]) &&
         !isUiLine(items)
       )
         spans.push([item.start, item.end]);

@@ -217,7 +217,7 @@ function yearByTitle(evidence: Evidence, titled: number): number {
 
 /** A text that names no single year of its own may be about the span of years that it names before its figures. */
 function yearOfSpan({ text, sentences, times }: Evidence): number | null {
-  const first = sentences.slice(1).find(({ items }) => items.some(({ t }) => t === 'figure'));
+  const first = sentences.slice(1).find(({ figures }) => figures.length > 0);
   const from = times.find(
     (t) => t.kind === 'range' && !t.label && t.start < (first?.end ?? text.length),
   )?.year;

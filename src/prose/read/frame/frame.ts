@@ -3,7 +3,6 @@ import { isUiLine } from '../grammar/judge.ts';
 import { isCaption } from '../layout/page-margins.ts';
 import type { Draft } from '../site.ts';
 import { isCapitals } from '../text/lines.ts';
-import { startOf } from '../text/spans.ts';
 import type { Sentence } from '../tokens/items.ts';
 import { isDigression } from './digressions.ts';
 import { frameFootnotes } from './footnote-frames.ts';
@@ -110,7 +109,7 @@ export function applyFrames(
   let labelled = false;
   for (const [index, sentence] of sentences.entries()) {
     const figures = bySentence.get(index) ?? [];
-    const opening = startOf(sentence.items, 0);
+    const { opening } = sentence;
     const words = text.slice(sentence.start, sentence.end);
     if (figures.length === 0 && isCaption(text, sentence)) continue;
     if (isFootnote(sentence, figures, cuesOf[index] ?? [])) continue;
@@ -161,7 +160,7 @@ function frameFigures(
   figures: readonly Draft[],
 ): void {
   const { text, paper, scopes } = walk;
-  const from = startOf(sentence.items, 0);
+  const from = sentence.opening;
   const heading = fresh && isItem ? findRunInHeading(text.slice(from, figures[0]?.start)) : null;
   if (heading !== null) {
     const named = cues.filter(({ end }) => end <= from + heading.length);

@@ -113,7 +113,7 @@ function looksBackFirst(text: string, sentences: readonly Sentence[], at: number
 const isMonthsWithoutYear = (item: Item): boolean =>
   item.t === 'time' && item.time.year === undefined && /^-(?:\dM|H1)$/.test(item.time.rest);
 
-const hasFigure = ({ items }: Sentence): boolean => items.some(({ t }) => t === 'figure');
+const hasFigure = ({ figures }: Sentence): boolean => figures.length > 0;
 
 /** A sentence without figures that ends its paragraph introduces none, unless it is the lead. */
 function isRemark(text: string, sentences: readonly Sentence[], at: number): boolean {

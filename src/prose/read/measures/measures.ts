@@ -48,12 +48,11 @@ export function readMeasures(
   const out: Draft[] = [];
   const shared = newShared();
   let paragraph = -1;
-  const stating = sentences.map((sentence, index) => statingItems(text, sentence, sentences[index + 1]));
   for (const [index, sentence] of sentences.entries()) {
     forgetSentence(shared);
     if (shared.basis !== null && !keepsBasis(text.slice(sentence.start, sentence.start + 30)))
       shared.basis = null;
-    const items = stating[index];
+    const items = statingItems(text, sentence, sentences[index + 1]);
     if (items === undefined) continue;
     if (items.length === 0) {
       shared.open = null;
@@ -91,7 +90,7 @@ function statingItems(
   next: Sentence | undefined,
 ): readonly Item[] | undefined {
   if (isUiLine(sentence.items)) return undefined;
-  if (!sentence.items.some((i) => i.t === 'figure')) return [];
+  if (sentence.figures.length === 0) return [];
   if (isPersonal(text.slice(sentence.start, sentence.end)) || isWithdrawn(text, sentence, next))
     return undefined;
   return withoutSource(text, withoutJudgement(text, sentence));

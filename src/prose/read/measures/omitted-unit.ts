@@ -2,11 +2,9 @@
 
 import { KINDS, UNITS } from '../lexicon/units.ts';
 import type { Figure } from '../tokens/figures.ts';
-import type { Item } from '../tokens/items.ts';
+import type { FigureItem, Item } from '../tokens/items.ts';
 import { matchAllItems, matchItems } from '../tokens/match-items.ts';
 import type { Unit } from '../tokens/unit.ts';
-
-type FigureItem = Item & { t: 'figure' };
 
 const unitOf = (text: string, kind: Unit['kind'] = 'count'): Unit => ({
   text,

@@ -1,7 +1,6 @@
 // The ways in which a sentence turns its paragraph to a place.
 
 import { isProvince } from '../../../kernel/provinces.ts';
-import { startOf } from '../text/spans.ts';
 import type { Sentence } from '../tokens/items.ts';
 import type { Locality } from './localities.ts';
 import { ABOVE, isMain, joinOf, OPENS_SENTENCE, setsScene } from './sentence-places.ts';
@@ -9,9 +8,8 @@ import { ABOVE, isMain, joinOf, OPENS_SENTENCE, setsScene } from './sentence-pla
 const AT_PLACE = /^[\s•*+-]{0,3}(?:Còn tại|Còn ở|Tại|Ở|Đối với) $/u;
 /** "[Sáng 30/12, HĐND] xã Tân Lập họp.": an article can report the sessions of several communes. */
 const MEETS = /^(?:[^,]{3,30}, )?HĐND $/u;
-export function opensLine(text: string, { items }: Sentence): boolean {
-  const start = startOf(items, 0);
-  return start === 0 || text[start - 1] === '\n';
+export function opensLine(text: string, { opening }: Sentence): boolean {
+  return opening === 0 || text[opening - 1] === '\n';
 }
 
 /**

@@ -3,7 +3,7 @@
 
 import type { TaskGroup } from '../../facts.ts';
 import { NUMBER_WORDS } from '../lexicon/number-words.ts';
-import { endOf, startOf } from '../text/spans.ts';
+import { endOf } from '../text/spans.ts';
 import type { Sentence } from '../tokens/items.ts';
 
 const TASK_WORDS = ['nhiệm vụ', 'giải pháp', 'đột phá', 'trọng tâm'];
@@ -14,7 +14,7 @@ type Marker = { no: number; style: string; sentence: number; start: number; body
 
 function markerOf(text: string, sentence: Sentence, index: number): Marker | null {
   const first = sentence.items[0];
-  const start = startOf(sentence.items, 0);
+  const start = sentence.opening;
   if (first?.t === 'list' && first.no !== null) {
     return {
       no: first.no,

@@ -3,7 +3,7 @@
 
 import type { Measure, TaskFact } from '../../facts.ts';
 import type { Line } from '../text/lines.ts';
-import { byStart, spansWithin, startOf } from '../text/spans.ts';
+import { byStart, spansWithin } from '../text/spans.ts';
 import type { TimeMention } from '../tokens/dates.ts';
 import type { Item, Sentence } from '../tokens/items.ts';
 import { splitBodies } from './bodies.ts';
@@ -78,7 +78,7 @@ function readOrder(sentence: Sentence, body: string, order: string, lead?: strin
   const due = dueIn(sentence.items, sentence.start, body);
   const repeats = repeatsIn(body);
   return {
-    start: startOf(sentence.items, 0),
+    start: sentence.opening,
     end: sentence.end,
     text: '',
     title: withoutDue(title, due !== undefined),

@@ -25,9 +25,14 @@ export type Item = { start: number; end: number; key: string } & (
   | { t: 'ref'; time: undefined; ref: Reference; no: undefined }
   | { t: 'list'; time: undefined; ref: undefined; no: number | null }
 );
+export type FigureItem = Item & { t: 'figure' };
 /** It starts at its first word, where rules look for a time, a plan or a place; a list marker or topic is only in `items`. */
 export type Sentence = Spanned & {
   items: Item[];
+  /** Where its first item begins. */
+  opening: number;
+  /** Those of its items. In a long text, each walk over all items costs about 1 % of the reading. */
+  figures: readonly FigureItem[];
   /** Those of its items; most sentences have none. */
   times: readonly TimeMention[];
   paragraph: number;
@@ -66,9 +71,15 @@ function close(walk: Walk): void {
   const { items, paragraph } = walk;
   if (items.length === 0) return;
   const times: TimeMention[] = [];
-  for (const item of items) if (item.t === 'time') times.push(item.time);
+  const figures: FigureItem[] = [];
+  for (const item of items) {
+    if (item.t === 'time') times.push(item.time);
+    else if (item.t === 'figure') figures.push(item);
+  }
   walk.sentences.push({
     items,
+    opening: startOf(items, 0),
+    figures,
     times,
     paragraph,
     start: startOf(items, firstWordAt(items)),

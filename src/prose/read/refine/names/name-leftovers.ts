@@ -344,7 +344,7 @@ export function withoutLeftovers({ indicator, growth, unit, change }: Draft): st
   if (unit?.endsWith('đồng'))
     name = replaceIfFound(
       name,
-      /(?<=^(?:khu vực|công nghiệp|nông(?! dân)|dịch vụ|thương mại).*)(?: đóng)? góp$/iu,
+      /(?: đóng)? góp$(?<=^(?:khu vực|công nghiệp|nông(?! dân)|dịch vụ|thương mại).*)/iu,
       '',
     );
   if (name.includes('DT ') && /(?:^| )(?:ha|m[2²])/u.test(unit ?? ''))

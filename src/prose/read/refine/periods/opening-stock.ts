@@ -17,6 +17,7 @@ export function dateOpeningStock(drafts: readonly Draft[], { text, sentences }: 
     if (draft.period?.length !== 4 || draft.kind !== 'actual') continue;
     const start = sentences[draft.sentence]?.start ?? 0;
     const at = draft.at ?? draft.start;
+    if (!/ầu năm/iu.test(text.slice(start, Math.max(start + 110, at + 60)))) continue;
     const isAtStart =
       (text.endsWith('Từ ', at) && FROM_START.test(text.slice(at, at + 40))) ||
       (STOCK.test(text.slice(at - 5, at)) && AFTER_FIGURE.test(text.slice(at, at + 60))) ||

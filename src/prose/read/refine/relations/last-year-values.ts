@@ -18,9 +18,10 @@ const namesOtherTime = (words: string, period: string): boolean =>
   (words.match(OTHER_TIME) ?? []).some((time) => !time.endsWith(` ${period}`));
 
 /** "Từ [5,63%] đầu năm xuống còn 4,28%", "tăng từ [4] lên 7 xã". */
-function findStart(draft: Draft, { items, start, end }: Sentence, text: string): Relation | null {
+function findStart(draft: Draft, sentence: Sentence, text: string): Relation | null {
+  const { items, figures, opening, start, end } = sentence;
   const { at = 0, period = '', unit } = draft;
-  if (!items.some(({ key }) => key === 'từ')) return null;
+  if (figures.length < 2 || !/từ/iu.test(text.slice(opening, at))) return null;
   const from = items.findLastIndex((item: Item) => item.t === 'figure' && item.end < at);
   const item = from > 0 ? items[from] : undefined;
   if (item?.t !== 'figure' || items[from - 1]?.key !== 'từ' || item.figure.value === undefined) return null;

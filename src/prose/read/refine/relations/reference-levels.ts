@@ -5,9 +5,8 @@ import { startsWithHead } from '../../grammar/phrase.ts';
 import { findReference, type Reference, type Surroundings } from '../../grammar/reference-cues.ts';
 import { type Draft, type DraftRelation, isResult, type Step } from '../../site.ts';
 import { clauseBefore } from '../../text/clause.ts';
-import type { Item, Sentence } from '../../tokens/items.ts';
+import type { FigureItem, Item, Sentence } from '../../tokens/items.ts';
 
-type FigureItem = Item & { t: 'figure' };
 type Context = { text: string; sentence: Sentence };
 
 /** In drafts: how far a reference can be from its result. */
@@ -24,8 +23,8 @@ const isAlike = (one = '', other = ''): boolean =>
   other !== '' &&
   (one.startsWith(other) || other.startsWith(one) || (PEOPLE.test(one) && PEOPLE.test(other)));
 
-const figureFrom = ({ items }: Sentence, at: number): FigureItem | undefined =>
-  items.find((item): item is FigureItem => item.t === 'figure' && item.start >= at);
+const figureFrom = ({ figures }: Sentence, at: number): FigureItem | undefined =>
+  figures.find(({ start }) => start >= at);
 
 function surround({ start, end }: Item, { period }: Draft, { text, sentence }: Context): Surroundings {
   const year = Number(period?.slice(0, 4));

@@ -78,7 +78,7 @@ const NOTATIONS: { pattern: string; usual: string }[] = [
   },
   // "Diện tích đạt 100 triệu đồng/ha trở lên: 15 ha"
   {
-    pattern: String.raw` (?:đạt|có|cho)(?<=iện tích[^\d.;:\n]{1,50})(?: giá trị)? (?:từ )?(\d{2,3} triệu đồng/ha(?:/năm)? trở lên)(?::| là) (?=\d)`,
+    pattern: String.raw` (?:đạt|có|cho)(?=\D{1,12}\d{2,3} triệu đồng/ha)(?<=iện tích[^\d.;:\n]{1,50})(?: giá trị)? (?:từ )?(\d{2,3} triệu đồng/ha(?:/năm)? trở lên)(?::| là) (?=\d)`,
     usual: ' có giá trị từ $1 đạt ',
   },
   // "Chương trình OCOP có thêm 29 sản phẩm"
