@@ -2,7 +2,7 @@
 import { diffArrays } from 'diff';
 
 /** What both lists have in common, followed by what differs. */
-type Hunk<T> = { same: T; removed: T; added: T };
+export type Hunk<T> = { same: T; removed: T; added: T };
 type Tokens = readonly string[];
 
 /** Lists that differ by more count as replaced, which bounds the time. */
@@ -24,7 +24,9 @@ export const diffLists = (a: Tokens, b: Tokens): Hunk<Tokens>[] => {
 };
 
 const linesOf = (text: string): Tokens => text.split(/(?=\n)/);
-const wordsOf = (lines: Tokens): Tokens => lines.join('').match(/ ?[\p{L}\p{M}\p{N}]+|./gsu) ?? [];
+/** A number such as "1.512,5" or "13/24" is one word. */
+const wordsOf = (lines: Tokens): Tokens =>
+  lines.join('').match(/ ?[\p{L}\p{M}\p{N}]+(?:(?<=\d)[.,/]\d+)*|./gsu) ?? [];
 
 /** Compares lines first, so that two small changes far apart in a long text stay small. */
 export const diffWords = (was: string, is: string): Hunk<string>[] =>

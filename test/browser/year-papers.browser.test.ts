@@ -331,3 +331,41 @@ Về việc điều chỉnh một số chỉ tiêu phát triển kinh tế - xã
     await page.getByRole('heading', { name: 'Văn bản điều chỉnh 1 chỉ tiêu' }).waitFor();
   });
 });
+
+it('names a result that waits for an answer, then updates the draft around the words of the editor', async () => {
+  await app.withPage('vanphong', WIDE, async (page) => {
+    const later = PAPERS['ca-nam.txt'].replace('Ngày 20', 'Ngày 29').replace('870', '915');
+    await page.goto('/app/readings');
+    await page.locator('input[type=file]').setInputFiles(
+      [PAPERS['nghi-quyet.txt'], PAPERS['ca-nam.txt'], later].map((text, at) => ({
+        name: `nam-2008-${at}.txt`,
+        mimeType: 'text/plain',
+        buffer: Buffer.from(text.replaceAll('2023', '2008')),
+      })),
+    );
+    await press(page, /^Lưu 2 chỉ tiêu/);
+    await page.getByText('Đã lưu 2 chỉ tiêu').waitFor();
+    const { id } = await call(page, announcements.composeAnnouncement, { period: '2008' });
+    await page.goto(`/app/announcements/${id}`);
+    await page.getByText('Số của “Kim ngạch xuất khẩu” còn chờ trả lời').waitFor();
+    await page.getByRole('link', { name: 'Xem các văn bản' }).click();
+    await press(page, 'Dùng 915 triệu USD');
+    await press(page, /^Lưu .*1 số/);
+    await page.getByRole('heading', { level: 1, name: /^Năm 2008 đã lưu/ }).waitFor();
+
+    await page.goto(`/app/announcements/${id}`);
+    const text = page.getByRole('textbox', { name: 'Nội dung thông báo' });
+    await text.getByText('Chỉ tiêu xấp xỉ đạt là').click();
+    await page.keyboard.press('End');
+    await page.keyboard.type(' Giải ngân còn chậm.');
+    await press(page, 'Xem và cập nhật');
+    await page.getByRole('dialog').getByRole('insertion').filter({ hasText: '915' }).waitFor();
+    await page.getByText(/^Đã lưu lúc/).waitFor();
+    await expectUsable(page);
+    await confirm(page, 'Cập nhật bài');
+    await text.getByText('915 triệu USD').waitFor();
+    expect(await text.innerText()).toMatch(/2\/2 chỉ tiêu đạt và vượt.*Hạn chế\s+Giải ngân còn chậm\./s);
+    expect(await page.getByRole('button', { name: 'Xem và cập nhật' }).count()).toBe(0);
+    expect(await page.getByRole('button', { name: 'Hoàn tác' }).isDisabled()).toBe(true);
+  });
+});

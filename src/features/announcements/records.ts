@@ -47,6 +47,10 @@ export const events = {
     vi: 'nhận số liệu mới vào thông báo',
     en: 'took new figures into the announcement',
   },
+  'announcements.update_draft': {
+    vi: 'cập nhật thông báo theo số liệu mới ({count} câu)',
+    en: 'updated the announcement to new figures ({count} sentences)',
+  },
   'announcements.add_photo': { vi: 'thêm ảnh {name} vào thông báo', en: 'added the photo {name}' },
   'announcements.publish': {
     vi: 'công bố thông báo tại {slug}[, có {internalCount} phần từ nguồn nội bộ][, {approvedBy} duyệt][, lãnh đạo duyệt trước: {isApproved}]',

@@ -1,3 +1,4 @@
 export * from './rules/content.ts';
 export * from './rules/publishing.ts';
 export * from './rules/results.ts';
+export * from './rules/sentences.ts';

@@ -9,6 +9,7 @@ import {
 } from './verbs/announcements.ts';
 import { decideComment, listComments, postComment, setCommentsOpen } from './verbs/comments.ts';
 import { composeAnnouncement } from './verbs/compose-announcement.ts';
+import { applyDraftUpdates, listDraftUpdates } from './verbs/draft-updates.ts';
 import { listAnnouncementFacts, listAnnouncementResults } from './verbs/facts.ts';
 import { getPublicFact } from './verbs/get-public-fact.ts';
 import { listAnnouncementOrigins } from './verbs/list-announcement-origins.ts';
@@ -29,6 +30,8 @@ export const verbs: VerbsOf<typeof contract> = {
   listAnnouncementResults,
   listAnnouncementOrigins,
   acceptFactChanges,
+  listDraftUpdates,
+  applyDraftUpdates,
   uploadPhoto,
   downloadPhoto,
   downloadAnnouncementDocx,

@@ -8,7 +8,7 @@ export { factKey, factsByKey, statedKey, successorsIn } from './rules.ts';
 export { verifySnapshotFile } from './snapshot-file.ts';
 export { rateFigures } from './verbs/rate-figures.ts';
 export { listChangedFacts } from './verbs/snapshot-changes.ts';
-export { takeSnapshot } from './verbs/take-snapshot.ts';
+export { buildSnapshot, storeSnapshot, takeSnapshot } from './verbs/take-snapshot.ts';
 export const assessments = slice({
   name: 'assessments',
   contract,

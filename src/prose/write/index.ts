@@ -16,6 +16,7 @@ export {
   type WrittenReport,
   writeReport,
 } from './report.ts';
+export { STYLE_COUNT } from './style.ts';
 export {
   countBands,
   type RatedMeasure,

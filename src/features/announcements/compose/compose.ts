@@ -3,7 +3,6 @@
 import { AREA_WORDS, AREAS } from '../../../kernel/figures.ts';
 import { getPeriod } from '../../../kernel/period.ts';
 import {
-  lowerFirst,
   type MeasureToWrite,
   type Written,
   writeParagraph,
@@ -14,19 +13,17 @@ import type { Conference } from '../../conferences/index.ts';
 import type { Resolution } from '../../resolutions/index.ts';
 import type { Block, Content, Run, Section } from '../contract.ts';
 import { OTHER_DECISIONS } from '../rules.ts';
-import { writeOutName } from './abbreviations.ts';
 import { binder } from './binder.ts';
 import { paragraph, todo } from './blocks.ts';
 import { countBlocks, countFact } from './counts.ts';
-import { disputedRatings } from './disputed-ratings.ts';
 import { earlierParts } from './earlier-parts.ts';
-import { growthName, OF_PLAN, targetToWrite } from './measures.ts';
+import { targetToWrite } from './measures.ts';
 import { decisionItems, openingBlocks } from './opening.ts';
 import { inParagraphs } from './paragraphs.ts';
 import { withParts } from './parts.ts';
-import { resolutionName } from './resolution-name.ts';
-import { listResults, resultsToState } from './results.ts';
-import { rateName } from './stated.ts';
+import { RESULTS_OF, resolutionName } from './resolution-name.ts';
+import { createResultWriter, type ResultWriter } from './result-writer.ts';
+import { shortcomingsSection } from './shortcomings.ts';
 
 export type Material = {
   snapshot: SnapshotContent;
@@ -39,77 +36,27 @@ export type Material = {
 
 const present = <T>(values: readonly (T | null)[]): T[] => values.filter((value) => value !== null);
 
-const areaBlocks = (snapshot: SnapshotContent, facts: ReadonlyMap<string, Fact>): Block[] => {
-  const bind = binder(snapshot.rows, facts, resultsToState(snapshot));
-  const composed = listResults(snapshot).filter(({ isComposed }) => isComposed);
-  const results = withParts(composed);
+const areaBlocks = (writer: ResultWriter): Block[] => {
+  const results = withParts(writer.results.filter(({ isComposed }) => isComposed));
   return AREAS.flatMap((area, at): Block[] => {
     const own = results.filter(({ position }) => position.area === area);
     if (!own.length) return [];
     return [
       { kind: 'heading', text: AREA_WORDS[area].vi },
-      ...inParagraphs(own).flatMap((measures, i) =>
-        paragraph(
-          bind(
-            writeParagraph(null, measures, { period: snapshot.period, start: at + i, order: 'given' }).runs,
-          ),
-        ),
-      ),
-      ...earlierParts(
-        snapshot,
-        composed.filter(({ position }) => position.area === area),
-      ),
+      ...inParagraphs(own).flatMap((measures, i) => paragraph(writer.write(measures, at + i))),
+      ...earlierParts(writer, area),
     ];
   });
 };
 
 const resultsSection = (snapshot: SnapshotContent, facts: ReadonlyMap<string, Fact>): Section => ({
-  heading: `Kết quả thực hiện ${resolutionName(snapshot)}`,
+  heading: `${RESULTS_OF} ${resolutionName(snapshot)}`,
   blocks: [
     ...countBlocks(snapshot, facts),
     todo('Nhận định chung: bối cảnh, công tác lãnh đạo, chỉ đạo, kết quả nổi bật'),
-    ...areaBlocks(snapshot, facts),
+    ...areaBlocks(createResultWriter(snapshot)),
   ],
 });
-
-const NOT_MET = new Set(['over_80', '50_to_80', 'under_50', 'not_scored']);
-
-const isPlannedFall = (row: ScorecardRow): boolean =>
-  growthName(row) !== null && Number(row.baselines[0]?.value ?? row.baselines[0]?.valueMax) < 0;
-
-/** Without its figure, "dịch vụ" does not show that its growth fell short. */
-const shortcomingName = (row: ScorecardRow): string =>
-  (isPlannedFall(row) ? `Mức giảm ${lowerFirst(row.name.vi)}` : growthName(row)) ??
-  rateName(
-    row.name.vi
-      .replace(OF_PLAN, '')
-      .replace(/^cơ cấu kinh tế:? (?=\S)/iu, 'Tỷ trọng ')
-      .replace(/^(?:đón|thu hút) (?=lượt )/iu, 'Số '),
-    row.indicator?.unit ?? null,
-    row.operator === 'reduce_by',
-  );
-
-const shortcomingsSection = (snapshot: SnapshotContent): Section => {
-  const listed = (words: string, isListed: (band: string) => boolean): string[] => {
-    const names = snapshot.rows
-      .filter(({ band }) => isListed(band))
-      .map((row) => lowerFirst(writeOutName(shortcomingName(row))));
-    if (names.length < 2) return names.map((name) => `Chỉ tiêu ${words} là ${name}.`);
-    return [`Các chỉ tiêu ${words} gồm: ${names.join('; ')}.`];
-  };
-  const text = [
-    ...listed('chưa đạt', (band) => NOT_MET.has(band)),
-    ...listed('xấp xỉ đạt', (band) => band === 'nearly_met'),
-  ].join(' ');
-  return {
-    heading: 'Hạn chế',
-    blocks: [
-      ...paragraph(text ? [{ text }] : []),
-      ...disputedRatings(snapshot),
-      todo('Hạn chế và nguyên nhân; trách nhiệm và bài học'),
-    ],
-  };
-};
 
 /** Numbers of the next year are live too where they were frozen. */
 const nextRuns = (written: Written, frozen: SnapshotContent | null): Run[] => {

@@ -6,7 +6,7 @@ import { countSubjectId, isCount, rankOfCount } from '../../document-figures/ind
 import type { Block, Run } from '../contract.ts';
 import { paragraph, todo } from './blocks.ts';
 import { isNewer } from './repeats.ts';
-import { resolutionName } from './resolution-name.ts';
+import { RESULTS_OF, resolutionName } from './resolution-name.ts';
 
 export const countFact = (facts: ReadonlyMap<string, Fact>, part: 'count' | 'total', band: Fact['band']) =>
   facts.get(factKey({ targetId: null, part, baseline: null, band }));
@@ -26,9 +26,9 @@ export const countsToWrite = ({ rows, counts }: SnapshotContent): CountsToWrite 
 };
 
 /** Counts by band with the total, each bound to its fact. */
-const countsRuns = (snapshot: SnapshotContent, facts: ReadonlyMap<string, Fact>): Run[] => {
+export const countsRuns = (snapshot: SnapshotContent, facts: ReadonlyMap<string, Fact>): Run[] => {
   const written = writeCounts(countsToWrite(snapshot), {
-    subject: `Kết quả thực hiện ${resolutionName(snapshot)}`,
+    subject: `${RESULTS_OF} ${resolutionName(snapshot)}`,
   });
   return written.runs.map(({ text, bind }) => {
     const fact = bind && countFact(facts, 'count', bind.measureId as Fact['band']);
@@ -94,7 +94,7 @@ const differingCounts = (snapshot: SnapshotContent): Block[] => {
 /**
  * "Theo báo cáo số 12-BC/TU, 13/24 chỉ tiêu đạt và vượt": counts stated by documents, besides those of the scorecard.
  */
-const statedCounts = (snapshot: SnapshotContent, facts: ReadonlyMap<string, Fact>): Run[] => {
+export const statedCounts = (snapshot: SnapshotContent, facts: ReadonlyMap<string, Fact>): Run[] => {
   const counted = listCounts(snapshot).toSorted(
     (a, b) => rankOfCount(a.subjectId) - rankOfCount(b.subjectId),
   );
@@ -136,9 +136,13 @@ const missingFigures = ({ rows, results }: SnapshotContent): Block[] => {
   ];
 };
 
+export const countReminders = (snapshot: SnapshotContent): Block[] => [
+  ...differingCounts(snapshot),
+  ...missingFigures(snapshot),
+];
+
 export const countBlocks = (snapshot: SnapshotContent, facts: ReadonlyMap<string, Fact>): Block[] => [
   ...paragraph(countsRuns(snapshot, facts)),
   ...paragraph(statedCounts(snapshot, facts)),
-  ...differingCounts(snapshot),
-  ...missingFigures(snapshot),
+  ...countReminders(snapshot),
 ];

@@ -1,15 +1,16 @@
 // Parts that a document gave of a total which another has since revised. They may no longer add up, and only the
 // editor can get the new ones.
 import { formatDay } from '../../../kernel/format.ts';
-import type { SnapshotContent } from '../../assessments/index.ts';
 import { isGrowthFigure } from '../../readings/index.ts';
 import type { Block } from '../contract.ts';
 import { todo } from './blocks.ts';
+import type { Position } from './order.ts';
 import { hasOutdatedGrowth } from './other-results.ts';
-import type { ResultToWrite } from './results.ts';
+import type { ResultWriter } from './result-writer.ts';
 
-/** One reminder for each whole. `written`: the results of one area that the draft states. */
-export const earlierParts = (snapshot: SnapshotContent, written: readonly ResultToWrite[]): Block[] => {
+/** One reminder for each whole whose parts the draft states in this area. */
+export const earlierParts = ({ snapshot, results }: ResultWriter, area: Position['area']): Block[] => {
+  const written = results.filter(({ isComposed, position }) => isComposed && position.area === area);
   const bySubject = new Map(snapshot.results.map((result) => [result.subjectId, result]));
   const parts = written.flatMap(({ subjectId = '', isTarget }) => {
     const part = isTarget ? undefined : bySubject.get(subjectId);

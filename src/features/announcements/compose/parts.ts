@@ -60,8 +60,8 @@ const asPart = (sentence: Sentence, before: Sentence | undefined): MeasureToWrit
 /** The items of a list such as "Cơ cấu kinh tế: …" have no sentence of their own. */
 const isListed = ([first]: Sentence): boolean => first?.measure.indicator.includes(': ') === true;
 
-/** A result with those that say more about it, and with its parts. */
-export type Statement = { position: Position; measures: MeasureToWrite[] };
+/** A result with those that say more about it, and with its parts. `keys`: of these results, the main one first. */
+export type Statement = { position: Position; measures: MeasureToWrite[]; keys: string[] };
 
 /** A whole keeps its place and takes over the measures of its parts, and of their parts. */
 export const withParts = (results: readonly ResultToWrite[]): Statement[] => {
@@ -89,6 +89,12 @@ export const withParts = (results: readonly ResultToWrite[]): Statement[] => {
       const own = sentence.map(({ measure }) =>
         parts.length === 0 || measure.unit === '%' ? measure : withoutPrevious(measure),
       );
-      return { position, measures: [...own, ...parts] };
+      const measures = [...own, ...parts];
+      // A count that became a relation of its rate keeps its id there.
+      const keys = measures.flatMap(({ id, relations }) => [
+        id,
+        ...relations.flatMap(({ measureId }) => measureId ?? []),
+      ]);
+      return { position, measures, keys: [firstOf(sentence).key, ...keys] };
     });
 };

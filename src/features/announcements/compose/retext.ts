@@ -1,6 +1,7 @@
 // Another figure in the words of the one it replaces: "13/24" becomes "14/24", "bằng 101,29%" keeps its form.
 import { Decimal } from '../../../kernel/decimal.ts';
 import { formatDecimal } from '../../../kernel/format.ts';
+import { unitAfter } from '../../../prose/write/units.ts';
 import type { Fact } from '../../assessments/index.ts';
 import { EXCEEDS, excessOf } from '../rules/excess.ts';
 import { factText } from './fact-text.ts';
@@ -9,6 +10,8 @@ const PERCENT_DECIMALS = 2;
 const NUMBER = /\d[\d.,]*\d|\d/;
 
 const isNegative = (fact: Fact): boolean => fact.value !== null && new Decimal(fact.value).isNegative();
+
+const isSame = (a: Fact, b: Fact): boolean => a.value === b.value && a.unit === b.unit && a.band === b.band;
 
 const printed = (fact: Fact, figure: string, signed: boolean): string => {
   const value = signed ? figure : new Decimal(figure).abs().toFixed();
@@ -23,6 +26,7 @@ const retextExcess = (fact: Fact, share: string): string =>
 
 /** `total` is the number of targets in the new snapshot, for counts printed as "13/24". */
 export const retext = (text: string, before: Fact, after: Fact, total: string | null): string => {
+  if (after.part !== 'count' && isSame(before, after)) return text;
   if (after.part === 'band' || after.value === null) return factText(after).vi;
   if (after.part === 'attainment' && text.startsWith(EXCEEDS)) return retextExcess(after, after.value);
   // The surrounding words state the direction; where it has reversed, the sign must be visible until a person
@@ -31,6 +35,10 @@ export const retext = (text: string, before: Fact, after: Fact, total: string | 
   const ownsSign = /[−-]\s*\d/.test(text);
   const bare = ownsSign ? text.replace(/[−-]\s*(?=\d)/, '') : text;
   if (!NUMBER.test(bare)) return text;
-  const next = bare.replace(NUMBER, printed(after, after.value, turned || ownsSign));
+  const number = printed(after, after.value, turned || ownsSign);
+  // A later document can state "3,6 tỷ USD" for "3.825 triệu USD".
+  if (before.unit !== after.unit)
+    return bare.slice(0, bare.search(NUMBER)) + number + unitAfter(after.unit ?? undefined);
+  const next = bare.replace(NUMBER, number);
   return after.part === 'count' && total !== null ? next.replace(/\/\d+/, `/${total}`) : next;
 };

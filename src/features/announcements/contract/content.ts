@@ -12,6 +12,8 @@ export const Run = z.object({
 export type Run = z.output<typeof Run>;
 const Runs = z.array(Run).max(2000);
 
+export const MAX_PROMPT_LENGTH = 500;
+
 export const Block = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('paragraph'), runs: Runs }),
   z.object({ kind: z.literal('heading'), text: Text(300) }),
@@ -25,7 +27,7 @@ export const Block = z.discriminatedUnion('kind', [
   /** The table of all targets of the snapshot. */
   z.object({ kind: z.literal('targets') }),
   /** An open place that only a person can fill; none may be left when it is published. */
-  z.object({ kind: z.literal('todo'), prompt: Text(500) }),
+  z.object({ kind: z.literal('todo'), prompt: Text(MAX_PROMPT_LENGTH) }),
 ]);
 export type Block = z.output<typeof Block>;
 

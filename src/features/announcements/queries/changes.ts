@@ -24,7 +24,7 @@ const findChange = (fact: Fact, text: string, changed: Changed): Pick<FactChange
   const own = changed.find(({ factId }) => factId === fact.id);
   const total = fact.part === 'count' && text.includes('/') && changed.find(({ part }) => part === 'total');
   if (total) return { was: outOf(fact.value, total.was), is: outOf(own?.is ?? fact.value, total.is) };
-  return own ? { was: factText(fact), is: today(fact, own.is) } : null;
+  return own ? { was: factText(fact), is: today({ ...fact, unit: own.unit }, own.is) } : null;
 };
 
 export const listChanges = async (

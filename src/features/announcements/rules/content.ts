@@ -18,27 +18,28 @@ export const listFactIds = (content: Content): string[] => [
 export const listPhotos = (content: Content) => blocksOf(content).filter((block) => block.kind === 'photo');
 export const listTodos = (content: Content) => blocksOf(content).filter((block) => block.kind === 'todo');
 
-const mapRuns = (block: Block, change: (run: Run) => Run): Block => {
-  if (block.kind === 'paragraph') return { ...block, runs: block.runs.map(change) };
-  return block.kind === 'list' ? { ...block, items: block.items.map((item) => item.map(change)) } : block;
+export const mapBlocks = (content: Content, change: (block: Block) => Block[]): Content => ({
+  ...content,
+  sections: content.sections.map((section) => ({ ...section, blocks: section.blocks.flatMap(change) })),
+});
+
+/** `change` gets a paragraph, or each item of a list. Other blocks are returned themselves. */
+export const mapBlockRuns = (block: Block, change: (runs: Run[]) => Run[]): Block => {
+  if (block.kind === 'paragraph') return { ...block, runs: change(block.runs) };
+  return block.kind === 'list' ? { ...block, items: block.items.map(change) } : block;
 };
+
+export const mapRuns = (content: Content, change: (runs: Run[]) => Run[]): Content =>
+  mapBlocks(content, (block) => [mapBlockRuns(block, change)]);
 
 /** Replaces the live numbers for which `successorOf` has another. One fact can be printed in several forms. */
 export const replaceFacts = (
   content: Content,
   successorOf: (factId: string, text: string) => { factId: string; text: string } | undefined,
-): Content => ({
-  ...content,
-  sections: content.sections.map((section) => ({
-    ...section,
-    blocks: section.blocks.map((block) =>
-      mapRuns(block, (run) => {
-        const next = run.factId ? successorOf(run.factId, run.text) : undefined;
-        return next ? { ...run, ...next } : run;
-      }),
-    ),
-  })),
-});
+): Content =>
+  mapRuns(content, (runs) =>
+    runs.map((run) => (run.factId ? { ...run, ...successorOf(run.factId, run.text) } : run)),
+  );
 
 export const textOf = (runs: readonly Run[]): string => runs.map((run) => run.text).join('');
 

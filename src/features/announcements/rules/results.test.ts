@@ -97,7 +97,9 @@ describe('putting a result in', () => {
   });
 
   test.each([0, 2, 3, 5])('is undone by taking it out (result %i)', (at) => {
-    expect(plainText(removeOnlyResult(withResult(at), itemAt(ALL, at), ALL))).toBe(plainText(content(TEXT)));
+    expect(plainText(removeOnlyResult(withResult(at), itemAt(ALL, at).factIds, ALL))).toBe(
+      plainText(content(TEXT)),
+    );
   });
 
   test('opens an area that has no paragraph yet', () => {
@@ -118,6 +120,6 @@ describe('of two results in one clause', () => {
     [1, 'Kết nạp 9 đảng viên. Kỷ luật 16 đảng viên. Tiếp 70 lượt.'],
     [2, 'Kết nạp 9 đảng viên. Kỷ luật 4 tổ chức. Tiếp 70 lượt.'],
   ])('the other stays when result %i is taken out', (at, rest) =>
-    expect(paragraph(removeOnlyResult(content(TEXT), itemAt(ALL, at), ALL))).toBe(rest),
+    expect(paragraph(removeOnlyResult(content(TEXT), itemAt(ALL, at).factIds, ALL))).toBe(rest),
   );
 });

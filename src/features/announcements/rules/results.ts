@@ -1,20 +1,9 @@
 // Taking a result out of a text and putting one in: the whole clause with its numbers, and the punctuation around it.
-import { AREA_WORDS } from '../../../kernel/figures.ts';
+import { AREA_WORDS, AREAS } from '../../../kernel/figures.ts';
 import type { Block, Content, Run } from '../contract/content.ts';
 import type { ResultItem } from '../contract/staff.ts';
-import { listRuns, textOf } from './content.ts';
-
-type Span = { from: number; to: number };
-
-const sliceRuns = (runs: readonly Run[], { from, to }: Span): Run[] => {
-  let at = 0;
-  return runs.flatMap((run) => {
-    const start = at;
-    at += run.text.length;
-    const text = run.text.slice(Math.max(0, from - start), Math.max(0, to - start));
-    return text ? [{ ...run, text }] : [];
-  });
-};
+import { listRuns, mapBlocks, mapRuns, textOf } from './content.ts';
+import { listSentenceEnds, OF_WHICH, type Span, sliceRuns, trimStart } from './sentences.ts';
 
 /** From the first to the last of the numbers. */
 const spanOf = (runs: readonly Run[], factIds: ReadonlySet<string>): Span | null => {
@@ -33,8 +22,6 @@ const NAMELESS =
   / (?:(?:ở|thể|khu vực) (?:đô thị|thành thị|nông thôn|nhẹ cân|thấp còi) )?(?:tương đương|ở mức|(?:ước )?(?:(?:giảm )?còn|đạt|thực hiện|tăng|giảm)) (?:\p{L}+ )?\d/u;
 /** Sentences and the clauses of a list end here; a full stop within a number has no space after it. */
 const BOUNDARY = new RegExp(`[.;](?=\\s|$)(?!${NAMELESS.source})`, 'gu');
-
-const OF_WHICH = ' Trong đó, ';
 
 const upperFirst = (runs: readonly Run[]): Run[] =>
   runs.map((run, i) =>
@@ -66,39 +53,33 @@ const withoutClause = (runs: readonly Run[], factIds: ReadonlySet<string>): Run[
   return [...head, ...(text[after] === ';' || skipped ? upperFirst(tail) : tail)];
 };
 
-const trimmed = (runs: readonly Run[]): Run[] => {
-  const [first, ...others] = runs;
-  if (!first) return [];
-  const text = first.text.trimStart();
-  return text ? [{ ...first, text }, ...others] : trimmed(others);
-};
-
-const mapRuns = (content: Content, change: (runs: Run[]) => Run[]): Content => ({
-  ...content,
-  sections: content.sections.map((section) => ({
-    ...section,
-    blocks: section.blocks.map((block): Block => {
-      if (block.kind === 'paragraph') return { ...block, runs: change(block.runs) };
-      return block.kind === 'list' ? { ...block, items: block.items.map(change) } : block;
-    }),
-  })),
-});
-
 export const holdsResult = (runs: readonly Run[], factIds: readonly string[]): boolean =>
   runs.some((run) => run.factId !== undefined && factIds.includes(run.factId));
 
 /** Removes the clause of the result wherever its numbers occur. */
 export const removeResult = (content: Content, factIds: readonly string[]): Content => {
   const ids = new Set(factIds);
-  return mapRuns(content, (runs) => (holdsResult(runs, factIds) ? trimmed(withoutClause(runs, ids)) : runs));
+  return mapRuns(content, (runs) =>
+    holdsResult(runs, factIds) ? trimStart(withoutClause(runs, ids)) : runs,
+  );
 };
 
 type Result = Pick<ResultItem, 'area' | 'theme' | 'runs' | 'factIds'>;
 
-/** Appends to the first paragraph of its area; an area that is not in the text yet is added below the others. */
+const isHeadingOf = (area: Result['area'], block: Block): boolean =>
+  block.kind === 'heading' && block.text === AREA_WORDS[area].vi;
+
+/** Before the first area that follows it, else at the end. */
+const placeOfArea = (blocks: readonly Block[], area: Result['area']): number => {
+  const later = AREAS.slice(AREAS.indexOf(area));
+  const at = blocks.findIndex((block) => later.some((one) => isHeadingOf(one, block)));
+  return at < 0 ? blocks.length : at;
+};
+
+/** Appends to the first paragraph of its area, which is added where the text lacks it. */
 const addToArea = (content: Content, { area, runs: sentence }: Result): Content => {
   const heading = AREA_WORDS[area].vi;
-  const isHeading = (block: Block) => block.kind === 'heading' && block.text === heading;
+  const isHeading = (block: Block) => isHeadingOf(area, block);
   const at = content.sections.findIndex(({ blocks }) => blocks.some(isHeading));
   const into =
     at >= 0
@@ -114,7 +95,16 @@ const addToArea = (content: Content, { area, runs: sentence }: Result): Content 
       const { blocks } = section;
       const own = blocks.findIndex(isHeading);
       const paragraph: Block = { kind: 'paragraph', runs: [...sentence] };
-      if (own < 0) return { ...section, blocks: [...blocks, { kind: 'heading', text: heading }, paragraph] };
+      if (own < 0)
+        return {
+          ...section,
+          blocks: blocks.toSpliced(
+            placeOfArea(blocks, area),
+            0,
+            { kind: 'heading', text: heading },
+            paragraph,
+          ),
+        };
       const next = blocks[own + 1];
       if (next?.kind !== 'paragraph') return { ...section, blocks: blocks.toSpliced(own + 1, 0, paragraph) };
       const joined: Block = {
@@ -126,14 +116,11 @@ const addToArea = (content: Content, { area, runs: sentence }: Result): Content 
   };
 };
 
-/** Parts stay with their whole. */
-const SENTENCE_END = new RegExp(`\\.(?=\\s|$)(?!${OF_WHICH})`, 'g');
-
 type Side = 'before' | 'after';
 
 const insertBeside = (runs: readonly Run[], numbers: Span, side: Side, sentence: readonly Run[]): Run[] => {
   const text = textOf(runs);
-  const ends = [...text.matchAll(SENTENCE_END)].map(({ index }) => index + 1);
+  const ends = listSentenceEnds(text);
   const at =
     side === 'after'
       ? (ends.find((end) => end > numbers.to) ?? text.length)
@@ -142,20 +129,32 @@ const insertBeside = (runs: readonly Run[], numbers: Span, side: Side, sentence:
   return at === 0 ? [...sentence, { text: ' ' }, ...tail] : [...head, { text: ' ' }, ...sentence, ...tail];
 };
 
-/** In the first paragraph with the neighbour; null if there is none. */
+/** The general assessment above the areas may cite the same number. */
+const findParagraph = ({ sections }: Content, { area, factIds }: Result) => {
+  const blocks = sections.flatMap((section) => section.blocks);
+  const from = Math.max(
+    0,
+    blocks.findIndex((block) => isHeadingOf(area, block)),
+  );
+  return [...blocks.slice(from), ...blocks.slice(0, from)]
+    .filter((block) => block.kind === 'paragraph')
+    .find(({ runs }) => holdsResult(runs, factIds));
+};
+
+/** Null where no paragraph has the neighbour. Several sentences on another theme become a paragraph. */
 const addBeside = (
   content: Content,
   neighbour: Result,
   side: Side,
-  sentence: readonly Run[],
+  { theme, runs }: Result,
 ): Content | null => {
-  const own = content.sections
-    .flatMap(({ blocks }) => blocks)
-    .find((block) => block.kind === 'paragraph' && holdsResult(block.runs, neighbour.factIds));
-  const numbers = own?.kind === 'paragraph' && spanOf(own.runs, new Set(neighbour.factIds));
-  return numbers
-    ? mapRuns(content, (runs) => (runs === own.runs ? insertBeside(runs, numbers, side, sentence) : runs))
-    : null;
+  const own = findParagraph(content, neighbour);
+  const numbers = own && spanOf(own.runs, new Set(neighbour.factIds));
+  if (!own || !numbers) return null;
+  const pair = side === 'after' ? [own, { ...own, runs }] : [{ ...own, runs }, own];
+  const isApart = theme !== neighbour.theme && listSentenceEnds(textOf(runs)).length > 1;
+  const blocks = isApart ? pair : [{ ...own, runs: insertBeside(own.runs, numbers, side, runs) }];
+  return mapBlocks(content, (block) => (block === own ? blocks : [block]));
 };
 
 /** Adds the sentence beside the nearest result of its theme, else of its area. `all`: in the order of the text. */
@@ -166,16 +165,25 @@ export const addResult = (content: Content, result: Result, all: readonly Result
   const [earlier, later] = [all.slice(0, at).findLast(isNeighbour), all.slice(at + 1).find(isNeighbour)];
   const opensTheme = later && (!earlier || (earlier.theme !== result.theme && later.theme === result.theme));
   const added = opensTheme
-    ? addBeside(content, later, 'before', result.runs)
-    : earlier && addBeside(content, earlier, 'after', result.runs);
+    ? addBeside(content, later, 'before', result)
+    : earlier && addBeside(content, earlier, 'after', result);
   return added ?? addToArea(content, result);
 };
 
-/** Removes one result. Those that shared its clause ("4 tổ chức và 168 đảng viên") get sentences of their own. */
-export const removeOnlyResult = (content: Content, result: Result, all: readonly Result[]): Content => {
-  const rest = removeResult(content, result.factIds);
+/** Removes the result with these numbers. Those that shared its clause ("4 tổ chức và 168 đảng viên") get sentences of their own. */
+export const removeOnlyResult = (
+  content: Content,
+  factIds: readonly string[],
+  all: readonly Result[],
+): Content => {
+  const rest = removeResult(content, factIds);
   const [before, after] = [listRuns(content), listRuns(rest)];
   return all
-    .filter((one) => one !== result && holdsResult(before, one.factIds) && !holdsResult(after, one.factIds))
+    .filter(
+      (one) =>
+        !holdsResult(one.runs, factIds) &&
+        holdsResult(before, one.factIds) &&
+        !holdsResult(after, one.factIds),
+    )
     .reduce((text, one) => addResult(text, one, all), rest);
 };

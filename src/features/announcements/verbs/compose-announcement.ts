@@ -10,7 +10,7 @@ import { countHeldReviews } from '../../self-reviews/index.ts';
 import type { Verb } from '../../slice.ts';
 import { composeContent, type Material } from '../compose/compose.ts';
 import { titleOf } from '../compose/opening.ts';
-import { resolutionName } from '../compose/resolution-name.ts';
+import { RESULTS_OF, resolutionName } from '../compose/resolution-name.ts';
 import type { contract } from '../contract.ts';
 import { officialFor } from '../queries/official-fields.ts';
 import { readAnnouncement } from '../queries/read-announcement.ts';
@@ -77,7 +77,7 @@ export const composeAnnouncement: Verb<typeof contract.composeAnnouncement> = as
   const snapshot = await getSnapshotContent(ctx, chosen);
   const next = await nextYear(ctx, snapshot.period);
   const selfReviews = conference ? await countHeldReviews(ctx.db, conference.id) : 0;
-  const named = title || (conference ? titleOf(conference) : `Kết quả thực hiện ${resolutionName(snapshot)}`);
+  const named = title || (conference ? titleOf(conference) : `${RESULTS_OF} ${resolutionName(snapshot)}`);
   const official = await officialFor(ctx, named.charAt(0).toLocaleLowerCase('vi') + named.slice(1));
   const id = newId();
   await ctx.db

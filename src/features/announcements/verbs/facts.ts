@@ -2,7 +2,7 @@
 import { type Fact, getSnapshotContent, type SnapshotContent } from '../../assessments/index.ts';
 import type { Verb } from '../../slice.ts';
 import { factLabel, factText } from '../compose/fact-text.ts';
-import { writeResults } from '../compose/write-results.ts';
+import { createResultWriter, writeEach } from '../compose/result-writer.ts';
 import type { contract, FactItem } from '../contract.ts';
 import { getAnnouncementRow } from '../queries/announcements.ts';
 
@@ -25,7 +25,7 @@ const toItem = (fact: Fact, snapshot: SnapshotContent): FactItem => ({
 
 export const listAnnouncementResults: Verb<typeof contract.listAnnouncementResults> = async (ctx, { id }) => {
   const row = await getAnnouncementRow(ctx.db, id);
-  return { results: writeResults(await getSnapshotContent(ctx, row.snapshot_id)) };
+  return { results: writeEach(createResultWriter(await getSnapshotContent(ctx, row.snapshot_id))) };
 };
 
 export const listAnnouncementFacts: Verb<typeof contract.listAnnouncementFacts> = async (ctx, { id }) => {

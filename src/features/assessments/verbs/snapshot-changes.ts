@@ -23,13 +23,17 @@ export const listChangedFacts = async (
   const facts = factsOf({ ...then, rows, counts: countBands(rows), results }, newId);
   const successorOf = successorsIn({ facts, results });
   return then.facts.flatMap((fact) => {
-    const [was, is] = [saysOf(fact), saysOf(successorOf(fact))];
-    return was === is ? [] : [{ factId: fact.id, part: fact.part, name: fact.name, was, is }];
+    const successor = successorOf(fact);
+    const [was, is] = [saysOf(fact), saysOf(successor)];
+    const { unit } = successor ?? fact;
+    return was === is && unit === fact.unit
+      ? []
+      : [{ factId: fact.id, part: fact.part, name: fact.name, was, is, unit }];
   });
 };
 
 export const listSnapshotChanges: Verb<typeof contract.listSnapshotChanges> = async (ctx, { id }) => ({
-  changes: await listChangedFacts(ctx, id),
+  changes: (await listChangedFacts(ctx, id)).map(({ unit: _, ...change }) => change),
 });
 
 export type FactChange = {
@@ -38,4 +42,6 @@ export type FactChange = {
   name: Words;
   was: string | null;
   is: string | null;
+  /** Of today's value. */
+  unit: string | null;
 };

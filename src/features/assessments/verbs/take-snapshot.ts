@@ -1,6 +1,8 @@
+import type { InputOf } from '../../../kernel/endpoint.ts';
 import { newId } from '../../../kernel/ids.ts';
 import { getPeriod } from '../../../kernel/period.ts';
 import { ruleBroken } from '../../../kernel/problem.ts';
+import type { Context } from '../../../store/context.ts';
 import { getResolutionHead, selectResolutions } from '../../resolutions/index.ts';
 import type { Verb } from '../../slice.ts';
 import { type contract, SnapshotContent } from '../contract.ts';
@@ -10,10 +12,11 @@ import { sealSnapshot } from '../snapshot-file.ts';
 import { currentOfYear, loadScorecard } from './load-scorecard.ts';
 import { loadYearResults } from './load-year-results.ts';
 
-export const takeSnapshot: Verb<typeof contract.takeSnapshot> = async (
-  ctx,
-  { period, resolutionId, reason },
-) => {
+/** Today's figures as a snapshot would freeze them. Stores nothing. */
+export const buildSnapshot = async (
+  ctx: Context,
+  { period, resolutionId, reason }: InputOf<typeof contract.takeSnapshot>,
+): Promise<SnapshotContent> => {
   const head = resolutionId
     ? await getResolutionHead(ctx.db, resolutionId)
     : currentOfYear(await selectResolutions(ctx.db), getPeriod(period).year)[0];
@@ -45,16 +48,20 @@ export const takeSnapshot: Verb<typeof contract.takeSnapshot> = async (
     rows,
     results,
   };
-  const content = SnapshotContent.parse({ ...frame, facts: factsOf(frame, newId) });
+  return SnapshotContent.parse({ ...frame, facts: factsOf(frame, newId) });
+};
+
+export const storeSnapshot = async (ctx: Context, content: SnapshotContent) => {
+  const { period, reason, resolution, rows, takenBy, takenAt } = content;
   const { text, hash } = sealSnapshot(content);
   await insertSnapshot(ctx.db, {
     bodyId: ctx.body.id,
     id: content.snapshotId,
     period,
-    resolutionId: head.id,
+    resolutionId: resolution?.id ?? null,
     reason,
-    takenBy: actor?.id ?? null,
-    takenAt: ctx.now,
+    takenBy: takenBy?.id ?? null,
+    takenAt,
     content: text,
     hash,
     targetCount: rows.length,
@@ -68,3 +75,6 @@ export const takeSnapshot: Verb<typeof contract.takeSnapshot> = async (
   });
   return getSnapshotHead(ctx.db, content.snapshotId);
 };
+
+export const takeSnapshot: Verb<typeof contract.takeSnapshot> = async (ctx, input) =>
+  storeSnapshot(ctx, await buildSnapshot(ctx, input));

@@ -16,6 +16,7 @@ import { UnsavedNote } from '../year-papers/unsaved-note.tsx';
 import { StateTag } from './announcements-page.tsx';
 import { ChangesCard } from './changes-card.tsx';
 import { ConflictDialog } from './conflict-dialog.tsx';
+import { DraftUpdates } from './draft-updates.tsx';
 import { FactPicker } from './fact-picker.tsx';
 import { LeftOutCard } from './left-out-card.tsx';
 import { PaperCard } from './paper-card.tsx';
@@ -50,6 +51,7 @@ function Page({ loaded }: { loaded: Announcement }) {
       <SaveLine work={work} />
       <ApprovalNote kind="announcement" recordId={server.id} />
       {server.hasUnpublished && <UnsavedNote period={server.snapshot.period} />}
+      {mayWrite && <DraftUpdates work={work} />}
       <div className="main-aside">
         <Texts
           work={work}
@@ -183,6 +185,8 @@ function Texts({ work, mayWrite, ...actions }: TextsProps) {
         onChange={(lead) => work.change({ content: { ...copy.content, lead } })}
       />
       <TextEditor
+        // Undo must not bring back the text of an earlier snapshot.
+        key={server.snapshot.id}
         announcementId={server.id}
         content={copy.content}
         generation={work.generation}

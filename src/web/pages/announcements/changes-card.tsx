@@ -1,5 +1,3 @@
-// Numbers in the text that are other ones today, each to be taken over or left; and what still hinders publishing.
-import { Button } from '@mantine/core';
 import { type Announcement, contract } from '../../../features/announcements/contract.ts';
 import { ErrorBox } from '../../components/states.tsx';
 import { useLang, useWords } from '../../i18n.ts';
@@ -12,11 +10,10 @@ export function ChangesCard({ work, mayWrite }: { work: WorkingCopy; mayWrite: b
   const lang = useLang();
   const accept = useWrite(contract.acceptFactChanges, { refreshes: ['/api/announcements'] });
   const { server } = work;
-  const takeable = server.changes.filter((change) => change.is !== null);
-  const take = async (factIds: string[]) => {
+  const take = async (factId: string) => {
     if (work.status.state !== 'saved' && !(await work.save())) return;
     accept.mutate(
-      { id: server.id, factIds, expectedRevision: work.revision.current },
+      { id: server.id, factIds: [factId], expectedRevision: work.revision.current },
       { onSuccess: (next) => work.take(next, true) },
     );
   };
@@ -39,7 +36,7 @@ export function ChangesCard({ work, mayWrite }: { work: WorkingCopy; mayWrite: b
                   </span>
                 </span>
                 {mayWrite && change.is && (
-                  <button type="button" className="linkish" onClick={() => take([change.factId])}>
+                  <button type="button" className="linkish" onClick={() => take(change.factId)}>
                     {t('accept')}
                   </button>
                 )}
@@ -51,16 +48,6 @@ export function ChangesCard({ work, mayWrite }: { work: WorkingCopy; mayWrite: b
               </li>
             ))}
           </ul>
-          {mayWrite && takeable.length > 1 && (
-            <Button
-              variant="default"
-              size="compact-sm"
-              loading={accept.isPending}
-              onClick={() => take(takeable.map((change) => change.factId))}
-            >
-              {t('acceptAll')}
-            </Button>
-          )}
           <ErrorBox error={accept.error} />
         </>
       )}

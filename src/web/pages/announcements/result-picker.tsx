@@ -80,7 +80,9 @@ function Results({ results, origins, content, onChange }: ResultsProps) {
   const runs = listRuns(content);
   const isIn = ({ factIds }: ResultItem) => holdsResult(runs, factIds);
   const toggle = (result: ResultItem) =>
-    onChange((isIn(result) ? removeOnlyResult : addResult)(content, result, results));
+    onChange(
+      isIn(result) ? removeOnlyResult(content, result.factIds, results) : addResult(content, result, results),
+    );
   return (
     <>
       <p className="muted">

@@ -84,8 +84,10 @@ export function TextEditor(props: Props) {
     onReady(editor);
     return () => onReady(null);
   }, [editor, onReady]);
+  const firstGeneration = useRef(generation);
   useEffect(() => {
-    if (generation > 0) editor?.commands.setContent(toEditor(latest.current.content), { emitUpdate: false });
+    if (generation > firstGeneration.current)
+      editor?.commands.setContent(toEditor(latest.current.content), { emitUpdate: false });
   }, [editor, generation]);
   useEffect(() => {
     if (editor) editor.view.dispatch(editor.state.tr.setMeta(changedKey, { ids: changedIds }));

@@ -9,7 +9,7 @@ import {
   type Official,
   type Photo,
 } from '../../../features/announcements/contract.ts';
-import { removeResult } from '../../../features/announcements/rules.ts';
+import { removeOnlyResult } from '../../../features/announcements/rules.ts';
 import { ApiProblem } from '../../api-problem.ts';
 import { call } from '../../client.ts';
 
@@ -74,8 +74,12 @@ const useShare = (id: string) => {
   return useCallback(
     (saved: Announcement) => {
       queries.setQueriesData({ queryKey: [contract.getAnnouncement.path, { id }] }, saved);
-      // Both are read from what was saved.
-      for (const { path } of [contract.listAnnouncementSources, contract.listAnnouncementOrigins])
+      // These are read from what was saved.
+      for (const { path } of [
+        contract.listAnnouncementSources,
+        contract.listAnnouncementOrigins,
+        contract.listDraftUpdates,
+      ])
         queries.invalidateQueries({ queryKey: [path, { id }] });
     },
     [id, queries],
@@ -159,8 +163,14 @@ export const useWorkingCopy = (loaded: Announcement) => {
     take,
     /** Replaces the text from outside the editor, which then shows the new content. */
     replaceContent: (content: Content) => change({ content }, { isFromEditor: false }),
-    removeClause: (factId: string) =>
-      change({ content: removeResult(latest.current.content, [factId]) }, { isFromEditor: false }),
+    removeClause: async (factId: string) => {
+      // Without a connection the whole clause is removed, with any other result in it.
+      const { results } = await call(contract.listAnnouncementResults, { id }).catch(() => ({ results: [] }));
+      change(
+        { content: removeOnlyResult(latest.current.content, [factId], results) },
+        { isFromEditor: false },
+      );
+    },
     /** Ends a conflict with this text over the one that was saved meanwhile. */
     settle: (joined: Copy) => {
       if (!theirs) return;

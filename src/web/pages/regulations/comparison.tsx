@@ -1,36 +1,16 @@
-// The old and new wording of an article, with the changed words marked.
-import { Fragment } from 'react';
 import type { Change } from '../../../features/regulations/contract.ts';
 import { diffChange } from '../../../features/regulations/rules.ts';
+import { MarkedWords } from '../../components/marked-words.tsx';
 import { useWords } from '../../i18n.ts';
 import { words } from './words.ts';
 import './regulations.css';
 
 type Compared = Pick<Change, 'no' | 'was' | 'is'>;
 
-/** Without `side`, removed and added words appear in one text. */
 export function MarkedWording({ change, side }: { change: Compared; side?: 'was' | 'is' }) {
-  const t = useWords(words);
-  const hunks = diffChange(change).map((hunk, at) => ({ ...hunk, at }));
   return (
     <p className="regulation-wording">
-      {hunks.map(({ same, removed, added, at }) => (
-        <Fragment key={at}>
-          {same}
-          {removed && side !== 'is' && (
-            <del>
-              <span className="sr">{t('removedWords')}: </span>
-              {removed}
-            </del>
-          )}
-          {added && side !== 'was' && (
-            <ins>
-              <span className="sr">{t('addedWords')}: </span>
-              {added}
-            </ins>
-          )}
-        </Fragment>
-      ))}
+      <MarkedWords hunks={diffChange(change)} side={side} />
     </p>
   );
 }

@@ -1,0 +1,51 @@
+// Writes any selection of a snapshot's results, with their numbers bound to its facts.
+import { type MeasureToWrite, writeParagraph } from '../../../prose/write/index.ts';
+import { factsByKey, type SnapshotContent } from '../../assessments/index.ts';
+import type { ResultItem, Run } from '../contract.ts';
+import { binder } from './binder.ts';
+import { inParagraphs } from './paragraphs.ts';
+import { type Statement, withParts } from './parts.ts';
+import { listResults, type ResultToWrite, resultsToState } from './results.ts';
+import { themeOf } from './topics.ts';
+
+export type ResultWriter = {
+  snapshot: SnapshotContent;
+  /** In the order of the text. */
+  results: ResultToWrite[];
+  /** `style`: the wording of the first sentence. */
+  write: (measures: readonly MeasureToWrite[], style?: number) => Run[];
+};
+
+export const createResultWriter = (snapshot: SnapshotContent): ResultWriter => {
+  const bind = binder(snapshot.rows, factsByKey(snapshot.facts), resultsToState(snapshot));
+  return {
+    snapshot,
+    results: listResults(snapshot),
+    write: (measures, start = 0) =>
+      bind(writeParagraph(null, measures, { period: snapshot.period, start, order: 'given' }).runs),
+  };
+};
+
+/** "…; tương đương 2.278 USD" needs its name again where the result before it is not chosen. */
+export const listStatements = ({ results }: ResultWriter, chosen: Iterable<ResultToWrite>): Statement[] => {
+  const wanted = new Set(chosen);
+  let hasLead = false;
+  return withParts(
+    results.flatMap((one) => {
+      if (!one.measure.continues) hasLead = wanted.has(one);
+      if (!wanted.has(one)) return [];
+      return hasLead ? one : { ...one, measure: { ...one.measure, continues: false, isEquivalent: false } };
+    }),
+  );
+};
+
+export const writeTogether = (writer: ResultWriter, chosen: Iterable<ResultToWrite>, style = 0): Run[] =>
+  writer.write(inParagraphs(listStatements(writer, chosen)).flat(), style);
+
+/** Each result as a sentence of its own, for the editor to add or remove. */
+export const writeEach = ({ results, write }: ResultWriter): ResultItem[] =>
+  results.map(({ key, position: { area, topic }, measure, source }) => {
+    const runs = write([measure]);
+    const factIds = runs.flatMap((run) => run.factId ?? []);
+    return { key, area, theme: themeOf(topic), name: measure.indicator, runs, factIds, source };
+  });

@@ -1,0 +1,121 @@
+// Brings the results in a text up to date, keeping the editor's selection, order and words.
+
+import { firstOf, itemAt, mustGet } from '../../../kernel/must-get.ts';
+import type { Fact } from '../../assessments/index.ts';
+import { inParagraphs } from '../compose/paragraphs.ts';
+import type { Statement } from '../compose/parts.ts';
+import { listStatements, type ResultWriter, writeEach, writeTogether } from '../compose/result-writer.ts';
+import type { ResultToWrite } from '../compose/results.ts';
+import { retext } from '../compose/retext.ts';
+import { themeOf } from '../compose/topics.ts';
+import type { Content, DraftUpdate, Run } from '../contract.ts';
+import { addResult, listRuns, splitSentences, textOf } from '../rules.ts';
+import { type Edit, editSentences, reminderToReword, type Updated } from './edit-sentences.ts';
+import { findSuccessors, resultFinder, type Successors } from './successors.ts';
+import { findStyle, inPlaceOf } from './wording.ts';
+
+export type Figures = {
+  before: ResultWriter;
+  after: ResultWriter;
+  /** The numbers in the text that are of the reviewed period, by id. */
+  facts: ReadonlyMap<string, Fact>;
+};
+
+type State = Figures & {
+  successors: Successors;
+  /** The results of `before` whose numbers the runs print. */
+  resultsIn: (runs: readonly Run[]) => ResultToWrite[];
+  /** New results that have no place in the text yet. */
+  unplaced: Set<ResultToWrite>;
+};
+
+/** A result that the editor added stays, although no draft would state it. */
+const successorToState = ({ successors }: State, old: ResultToWrite): ResultToWrite[] => {
+  const next = successors.ofResult.get(old);
+  return next && (next.isComposed || !old.isComposed) ? [next] : [];
+};
+
+const withNewNumbers = ({ facts, successors, after }: State, sentence: readonly Run[]): Run[] =>
+  sentence.map((run) => {
+    const fact = facts.get(run.factId ?? '');
+    const next = fact && successors.ofFact(fact);
+    if (!fact || !next) return run;
+    return {
+      ...run,
+      factId: next.id,
+      text: retext(run.text, fact, next, String(after.snapshot.rows.length)),
+    };
+  });
+
+/** With the new results that share a sentence with these, such as the parts of a whole. */
+const takeRelated = ({ after, unplaced }: State, results: readonly ResultToWrite[]): ResultToWrite[] => {
+  const related = listStatements(after, [...results, ...unplaced])
+    .filter(({ keys }) => results.some(({ key }) => keys.includes(key)))
+    .flatMap(({ keys }) => keys);
+  const taken = [...unplaced].filter(({ key }) => related.includes(key));
+  for (const one of taken) unplaced.delete(one);
+  return [...results, ...taken];
+};
+
+const remindOfChange = (state: State, old: ResultToWrite): string[] => {
+  const now = writeTogether(state.after, successorToState(state, old));
+  const isSame = textOf(now) === textOf(writeTogether(state.before, [old]));
+  return isSame ? [] : [reminderToReword(old.measure.indicator, now)];
+};
+
+const updateSentence = (state: State, sentence: Run[]): Edit => {
+  const old = state.resultsIn(sentence);
+  const style = old.length ? findStyle(sentence, state.before, old) : null;
+  if (style === null)
+    return {
+      runs: withNewNumbers(state, sentence),
+      reminders: old.flatMap((one) => remindOfChange(state, one)),
+    };
+  const kept = old.flatMap((one) => successorToState(state, one));
+  const written = writeTogether(state.after, takeRelated(state, kept), style);
+  const isSame = textOf(written) === textOf(writeTogether(state.before, old, style));
+  return { runs: isSame ? withNewNumbers(state, sentence) : inPlaceOf(sentence, written) };
+};
+
+/** New results of one theme are written together, unless the text has a result between them. */
+const addUnplaced = ({ after, unplaced }: State, content: Content): Updated => {
+  const items = writeEach(after);
+  const inText = new Set(listRuns(content).map(({ factId }) => factId));
+  let passed = 0;
+  const gaps = items.map(({ factIds }) => (factIds.some((id) => inText.has(id)) ? ++passed : passed));
+  const indexes = new Map(items.map(({ key }, at) => [key, at]));
+  const indexOf = ({ keys }: Statement) => mustGet(indexes, firstOf(keys));
+  const groups = Map.groupBy(
+    listStatements(after, unplaced),
+    (one) => `${one.position.area} ${themeOf(one.position.topic)} ${gaps[indexOf(one)]}`,
+  );
+  const updates: DraftUpdate[] = [];
+  let text = content;
+  for (const group of groups.values()) {
+    const at = indexOf(firstOf(group));
+    const added = { ...itemAt(items, at), runs: after.write(inParagraphs(group).flat(), at) };
+    text = addResult(text, added, items.with(at, added));
+    for (const runs of splitSentences(added.runs))
+      updates.push({ kind: 'added', was: '', is: textOf(runs).trim() });
+  }
+  return { content: text, updates };
+};
+
+export const updateResults = (content: Content, figures: Figures): Updated => {
+  const { before, after, facts } = figures;
+  const successors = findSuccessors(before, after);
+  const resultOf = resultFinder(before);
+  const resultsIn = (runs: readonly Run[]) => [
+    ...new Set(
+      runs.flatMap(({ factId }) => facts.get(factId ?? '') ?? []).flatMap((one) => resultOf(one) ?? []),
+    ),
+  ];
+  const unplaced = new Set(after.results.filter(({ isComposed }) => isComposed));
+  const inText = new Set(resultsIn(listRuns(content)));
+  // A composed result that is not in the text was removed by the editor.
+  for (const [old, next] of successors.ofResult) if (old.isComposed || inText.has(old)) unplaced.delete(next);
+  const state = { ...figures, successors, resultsIn, unplaced };
+  const edited = editSentences(content, (sentence) => updateSentence(state, sentence));
+  const added = addUnplaced(state, edited.content);
+  return { content: added.content, updates: [...edited.updates, ...added.updates] };
+};

@@ -1,0 +1,99 @@
+// What documents, answers and corrections since a draft's snapshot change in its text, and the step that applies it.
+import { ruleBroken } from '../../../kernel/problem.ts';
+import type { Context } from '../../../store/context.ts';
+import { json } from '../../../store/json.ts';
+import {
+  buildSnapshot,
+  type Fact,
+  factKey,
+  getSnapshotContent,
+  getSnapshotHead,
+  type SnapshotContent,
+  storeSnapshot,
+} from '../../assessments/index.ts';
+import { sha256Of } from '../../documents/index.ts';
+import { getResolutionHead } from '../../resolutions/index.ts';
+import type { Verb } from '../../slice.ts';
+import { createResultWriter } from '../compose/result-writer.ts';
+import type { Content, contract } from '../contract.ts';
+import { type AnnouncementRow, contentOf, getAnnouncementRow } from '../queries/announcements.ts';
+import { loadFacts, readAnnouncement } from '../queries/read-announcement.ts';
+import { updateAnnouncement } from '../queries/update-announcement.ts';
+import { listFactIds } from '../rules.ts';
+import { updateContent } from '../update/update-content.ts';
+import { requireRevision } from './require-revision.ts';
+
+const getLastAmendmentId = async (ctx: Context, id: string): Promise<string> => {
+  const { replacedById } = await getResolutionHead(ctx.db, id);
+  return replacedById ? getLastAmendmentId(ctx, replacedById) : id;
+};
+
+/** Equal for two snapshots that state the same, whenever they were taken. */
+const digestOf = ({ facts }: SnapshotContent): string => {
+  const lines = facts.map((one) =>
+    [factKey(one), one.name.vi, one.value, one.unit, one.band, one.kind, one.vintage].join(),
+  );
+  return sha256Of(Buffer.from(lines.sort().join('\n')));
+};
+
+/** Next year's targets are frozen in a snapshot of that year. */
+const loadFactsOfPeriod = async (
+  ctx: Context,
+  content: Content,
+  period: string,
+): Promise<Map<string, Fact>> => {
+  const known = await loadFacts(ctx, listFactIds(content));
+  const facts = new Map<string, Fact>();
+  for (const [snapshotId, own] of Map.groupBy(known.values(), (one) => one.snapshotId))
+    if ((await getSnapshotHead(ctx.db, snapshotId)).period === period)
+      for (const { fact } of own) facts.set(fact.id, fact);
+  return facts;
+};
+
+/** Null where the draft's snapshot has the current figures. Stores nothing. */
+const prepareUpdate = async (ctx: Context, row: AnnouncementRow) => {
+  const frozen = await getSnapshotContent(ctx, row.snapshot_id);
+  if (!frozen.resolution) return null;
+  const current = await buildSnapshot(ctx, {
+    period: frozen.period,
+    resolutionId: await getLastAmendmentId(ctx, frozen.resolution.id),
+    reason: `Cập nhật số liệu: ${row.title}`.slice(0, 300),
+  });
+  const digest = digestOf(current);
+  if (digest === digestOf(frozen)) return null;
+  const content = contentOf(row);
+  const updated = updateContent(content, {
+    before: createResultWriter(frozen),
+    after: createResultWriter(current),
+    facts: await loadFactsOfPeriod(ctx, content, frozen.period),
+  });
+  return { ...updated, current, digest };
+};
+
+export const listDraftUpdates: Verb<typeof contract.listDraftUpdates> = async (ctx, { id }) => {
+  const prepared = await prepareUpdate(ctx, await getAnnouncementRow(ctx.db, id));
+  return { digest: prepared?.digest ?? null, updates: prepared?.updates ?? [] };
+};
+
+export const applyDraftUpdates: Verb<typeof contract.applyDraftUpdates> = async (
+  ctx,
+  { id, digest, expectedRevision },
+) => {
+  const row = await getAnnouncementRow(ctx.db, id, true);
+  requireRevision(row.revision, expectedRevision);
+  const prepared = await prepareUpdate(ctx, row);
+  if (prepared?.digest !== digest)
+    throw ruleBroken('figures_changed', {
+      vi: 'Số liệu vừa thay đổi; hãy xem lại các thay đổi rồi cập nhật',
+      en: 'The figures have just changed; review the changes again, then update',
+    });
+  const { id: snapshotId } = await storeSnapshot(ctx, prepared.current);
+  await updateAnnouncement(ctx, row, { content: json(prepared.content), snapshot_id: snapshotId });
+  ctx.record({
+    verb: 'announcements.update_draft',
+    objectType: 'announcement',
+    objectId: id,
+    data: { snapshotId, count: prepared.updates.length },
+  });
+  return readAnnouncement(ctx, id);
+};
