@@ -77,6 +77,9 @@ const OF_PART =
 /** "Đảng viên mới là học sinh": a group within a result. */
 const OF_GROUP = / là \p{Ll}/u;
 
+/** The base of a poverty rate, which its table has to list. */
+const ALL_HOUSEHOLDS = /^tổng số hộ(?: dân(?: cư)?)?(?: của .*)?$/iu;
+
 const isFragment = (name: string): boolean =>
   (name.includes(')') && !name.includes('(')) || / của (?:khối|nhóm)$/u.test(name);
 
@@ -107,6 +110,7 @@ export const isWorthStating = (result: YearResult): boolean =>
   isResultOfYear(result) &&
   !OF_OTHERS.test(result.name) &&
   !OF_PART.test(result.name) &&
+  !ALL_HOUSEHOLDS.test(result.name) &&
   (isFollowed(result) || !OF_GROUP.test(result.name)) &&
   (result.whole !== undefined || !OF_OWNERS.test(result.name)) &&
   !isUnnamedPart(result) &&

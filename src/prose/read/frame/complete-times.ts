@@ -1,5 +1,6 @@
 // Which year a day, month or quarter without one takes.
 
+import { clauseBefore } from '../text/clause.ts';
 import type { TimeMention } from '../tokens/dates.ts';
 import type { Sentence } from '../tokens/items.ts';
 import { modeIn } from './kind-cues.ts';
@@ -59,7 +60,16 @@ const precedesYear = (
   /kế hoạch|chỉ tiêu|mục tiêu|nhiệm vụ|nhắm |phấn đấu/iu.test(text.slice(0, sentences[0]?.end)) &&
   lastMeasuredYear(text, sentences) === year - 1;
 
-const COUNTED_TO = /tính đến (?:hết )?(?:ngày )?$/iu;
+const UNTIL = /(tính )?đến (?:hết )?(?:ngày )?$/iu;
+
+/** "Đến 31/12" can also be a deadline, which has words of aims or a round figure. */
+function isCountedTo(text: string, { start, end }: TimeMention): boolean {
+  const before = clauseBefore(text, 0, start, '.;\n', 200);
+  const until = UNTIL.exec(before);
+  if (until === null) return false;
+  const clause = /^[^.;\n\d]{0,100}\d[\d.]*,\d/u.exec(text.slice(end, end + 120))?.[0];
+  return until[1] !== undefined || (clause !== undefined && modeIn(before + clause, 'first') !== 'target');
+}
 
 /**
  * Completes every date to a full code. A day gets the year of the document's date; else the document's year, or the
@@ -88,12 +98,7 @@ export function completeTimes(
     if (time.kind === 'day') {
       const early = monthOf(time) > 0 && monthOf(time) <= 2;
       // "đến ngày 31/12" in January, in a report on the year before
-      if (
-        monthOf(time) === 12 &&
-        isJanuary &&
-        COUNTED_TO.test(text.slice(Math.max(0, time.start - 20), time.start))
-      )
-        own = (published ?? 0) - 1;
+      if (monthOf(time) === 12 && isJanuary && isCountedTo(text, time)) own = (published ?? 0) - 1;
       else if (published === undefined && year !== null && precedesYear(text, sentences, time, year))
         own = year - 1;
       // "Sáng 8/1, … Chốt sổ ngày 31/12/2026, …"

@@ -54,7 +54,7 @@ const NAMES_PART = /^[^,]*, (?:trong )?(?:nửa đầu|\d+ tháng|quý )/u;
 const YEAR_BEGINS = /(?:bước (?:vào|sang)|đầu) năm \d{4}$/iu;
 
 /** "Nhờ hai phiên đấu giá cuối tháng 12, thu ngân sách đạt …": the month dates the reason. */
-const REASON = /^(?:Nhờ|Do|Nguyên nhân)(?!.* nên trong) [^,]*(?:tháng \d+, )?$/u;
+const REASON = /(?:^(?:Nhờ|Do|Nguyên nhân)|, nhờ(?! đó| vậy))(?!.* nên trong) [^,]*(?:tháng \d+, )?$/u;
 
 /** "tăng từ 4.200 tỷ đồng năm 2020 lên …": where a figure came from. */
 const FROM = /(?:^| )từ (?:(?! (?:lên|xuống) )[^,;:.()]){0,60}$/iu;

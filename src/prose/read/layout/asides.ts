@@ -39,11 +39,21 @@ const COMPARATIVE = /hơn(?=: \d)(?<!(?:cao|nhiều|lớn|thấp|ít|nhỏ|đạ
 const LATE_ADDITION =
   /(?:Cùng với|Tính cả|Cộng cả|Kể cả) số (?:[^,;.\d]|(?<=tháng 1?)\d){3,80},(?= cả năm )/gu;
 
+/** "[Với phương châm “giao nhiệm vụ, khoán sản phẩm”,] năm 2026 …": the words of a slogan set no aim. */
+const SLOGAN =
+  /(?:Với|Theo|Thực hiện|Bám sát) (?:phương châm|khẩu hiệu|tinh thần)(?: hành động)? ["“][^\n"”]{3,150}["”],/gu;
+
+/** "787 hộ [thuộc 7 tổ dân phố] đạt danh hiệu": the households are counted, not their places. */
+const HOUSEHOLDS_PLACES =
+  /(?:thuộc|ở|tại|của)(?<=\d hộ \S+) \d+ (?:tổ dân phố|thôn|ấp|bản|khu phố|xã)(?= (?:đạt|được) )/gu;
+
 export const findAsides = (text: string): Spanned[] =>
   [
     ...text.matchAll(EPITHET),
     ...text.matchAll(CONCESSION),
     ...text.matchAll(PRAISE),
+    ...text.matchAll(HOUSEHOLDS_PLACES),
+    ...text.matchAll(SLOGAN),
     ...text.matchAll(LEADER),
     ...text.matchAll(SOURCE),
     ...text.matchAll(DEMAND),

@@ -80,7 +80,12 @@ function withoutNarrative(site: Site, role: Role): Item[] {
   if (!isCount || /lượt/u.test(figure.unit.text)) name = afterKeeping(afterCleft(name));
   if (isObject && kind !== 'percent' && kind !== 'money') name = lastDeeds(name);
   // "Người dân hiến đất, góp công [làm] được 60 km đường"
-  if (kind === 'physical' && lead.verbs[0] === 'được' && name.at(-1)?.key === 'làm') name = name.slice(-1);
+  if (
+    kind === 'physical' &&
+    (lead.verbs[0] === 'được' || items[tail.to]?.key === 'đường') &&
+    name.at(-1)?.key === 'làm'
+  )
+    name = name.slice(-1);
   const hasObject = lead.verbs[0] === 'thêm' || (isObject && items[tail.to]?.t === 'word');
   if (hasObject && (kind === 'physical' || kind === 'count')) name = verbAfterPeople(name);
   if (

@@ -165,7 +165,8 @@ export function readNameless(site: Site, role: Role): number {
       const added = same && (shared.part ? shared.parent : open);
       const [, ...words] = added && afterText === '' ? ` ${added.indicator}`.split(` ${own} `) : [];
       const kind = words.join(` ${own} `).replace(/^(?:thành lập )?mới.*/u, '');
-      create(site, role, `tổng số ${own} ${kind || afterText}`.trim(), {
+      const noun = own === 'đồng chí' && shared.first?.unit === 'đảng viên' ? 'đảng viên' : own;
+      create(site, role, `tổng số ${noun} ${kind || afterText}`.trim(), {
         after: after.to,
         inherited: false,
       });

@@ -53,7 +53,9 @@ function namedUnit(items: readonly Item[], at: number, figure: Figure): Unit | n
   const [verb, next] = [items[at - 1], items[at + 1]];
   if (figure.ratio !== undefined) return null;
   if (
-    !/^(?:là|đạt|ước đạt|(?:tăng )?lên(?: tới| đến)?|xuống|(?:xuống )?còn|:)$/.test(verb?.key ?? '') ||
+    !/^(?:là|đạt|ước đạt|(?:tăng )?lên(?: tới| đến)?|xuống|(?:xuống )?còn|(?:mới )?dừng (?:lại )?ở|:)$/.test(
+      verb?.key ?? '',
+    ) ||
     (next !== undefined && next.t !== 'mark')
   )
     return null;

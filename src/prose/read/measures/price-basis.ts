@@ -2,8 +2,8 @@
 import type { Site } from '../site.ts';
 import { endOf, startOf } from '../text/spans.ts';
 
-/** An income or a revenue after a semicolon is no part of the product whose prices the clause before names. */
-const HAS_NO_PRICES = /^; (?:tổng )?(?:thu nhập|thu ngân sách)/iu;
+/** An income, index or quantity after a semicolon is no part of the product whose prices the clause before names. */
+const HAS_NO_PRICES = /^; (?:tổng )?(?:thu nhập|thu ngân sách|chỉ số|t[ỷỉ] lệ|sản lượng|kim ngạch)/iu;
 
 /** "theo giá so sánh 2010" in the name or the sentence's opening. */
 export function priceBasis(site: Site): 'constant' | 'current' | null {

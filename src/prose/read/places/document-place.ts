@@ -5,7 +5,9 @@ import type { LocatedText } from './home.ts';
 import type { Locality } from './localities.ts';
 import { mainLocality } from './main-locality.ts';
 import { ownLevel } from './own-level.ts';
+import { findRoundUp } from './round-up.ts';
 import { seatInFirstLines } from './seats.ts';
+import { isMain } from './sentence-places.ts';
 
 export type DocumentPlace = {
   locality: Locality | null;
@@ -25,11 +27,15 @@ export function placeOfDocument(
   reported: readonly Draft[],
   home: Locality | null,
 ): DocumentPlace {
-  const { text, localities } = located;
+  const { text, sentences, localities } = located;
   const seat = seatInFirstLines(fullText);
   const isAnnex = hasTables && header.issuer === undefined;
   const named = (isAnnex ? seat : null) ?? mainLocality(text, localities, header) ?? seat;
-  const locality = placeForHome(located, reported, home, named);
+  const voted = placeForHome(located, reported, home, named);
+  // Of an article on several localities, each reads its own part.
+  const own = [...findRoundUp(text, sentences, localities, voted).values()].find((one) => isMain(one, home));
+  const locality =
+    own === undefined || isMain(own, voted) ? voted : { ...own, level: own.level || (home?.level ?? '') };
   const level =
     locality === null || locality.text === locality.name ? ownLevel(text, locality !== null) : null;
   const unnamed = level === null ? null : { text: `toàn ${level}`, level, name: '', start: 0, end: 0 };

@@ -3,6 +3,7 @@ import { isProvince } from '../../../kernel/provinces.ts';
 import { clauseBefore } from '../text/clause.ts';
 import type { Sentence } from '../tokens/items.ts';
 import { type Locality, tierOf } from './localities.ts';
+import { findRoundUp } from './round-up.ts';
 import {
   ABOVE,
   assignInSentence,
@@ -92,6 +93,7 @@ export function assignPlaces(
     main === null &&
     new Set(sentences.flatMap((one, i) => turnsToProvince(text, one, localities[i] ?? [])?.name ?? [])).size >
       1;
+  const roundUp = findRoundUp(text, sentences, localities, main);
   for (const [index, sentence] of sentences.entries()) {
     const own = bySentence.get(index);
     const places = localities[index] ?? [];
@@ -120,6 +122,8 @@ export function assignPlaces(
     if (places.some(({ level }) => ABOVE[main?.level ?? '']?.test(level)))
       example = places.filter(({ level }) => level !== '');
     if (isSurvey) heading = turnsToProvince(text, sentence, places) ?? heading;
+    const reported = roundUp.get(index);
+    if (reported) heading = isMain(reported, main) ? null : { ...reported, isHeading: true };
     if (head !== undefined) ofLine = isMain(head, main) ? null : head;
     else if (ofLine && returnsToLevel(words, ofLine, main)) ofLine = null;
     if (own !== undefined) {
@@ -144,7 +148,7 @@ export function assignPlaces(
     const alone = places.find((p) => (p.level !== '' || isProvince(p.name)) && isAlone(text, sentence, p));
     if (alone !== undefined)
       heading = alone.level === '' && isMain(alone, main) ? null : { ...alone, isHeading: true };
-    else if (isSurvey) continue;
+    else if (isSurvey || roundUp.size > 0) continue;
     else if (sentence.items[0]?.t === 'list' || !/[.;!?]$/.test(words)) heading = null;
   }
 }

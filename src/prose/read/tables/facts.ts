@@ -77,7 +77,17 @@ export function tableFacts(table: Table, paper: PaperFrame): { drafts: Draft[]; 
       continue;
     }
     const unit = name.unit ?? stated.unit;
-    const parts = { table, row, name, subject, frames, types, unit, owner, under: place || stated.place };
+    const parts = {
+      table,
+      row,
+      name,
+      subject,
+      frames,
+      types,
+      unit,
+      owner,
+      under: name.partPlace ?? (place || stated.place),
+    };
     const picked = mendScale(pick(parts));
     findings.push(...cellFindings(table, row, cell, types), ...resultsLeftOut(picked, cell));
     drafts.push(...rowDrafts(parts, picked));

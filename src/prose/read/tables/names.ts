@@ -26,6 +26,8 @@ export type RowName = {
   name: string;
   unit?: string;
   place?: string;
+  /** The place of a row that has a quantity as its name. */
+  partPlace?: string;
   /** The row is the sum of the ones around it. */
   isTotal: boolean;
   /** The name is only a period: "Tháng 3", "Năm 2024". */
@@ -45,6 +47,7 @@ function withUnitInBrackets(name: string): string {
 
 const COUNTED = /^(?!nữ$|nam$|ước$|mới$|cũ$)\p{Ll}+$/u;
 const AMONG = /^(?:trong đó|tr?\. ?đó|gồm|bao gồm|chia ra|trong đó gồm)\s*:?\s*(?:[-+]\s)?/iu;
+const ONLY = /^(?:tính )?riêng (.+)$/iu;
 const LEADS_PARTS = /(?<=\S)[,.;]? (?:trong đó|bao gồm|gồm|chia ra):?$/iu;
 const GROWTH = /^(?:tốc độ (?:tăng|phát triển)|tăng trưởng|chỉ số phát triển|so với (?:cùng kỳ|năm trước))/iu;
 
@@ -99,6 +102,16 @@ export class RowNames {
           (this.#hasUnitsInNames && unitCell === '' && COUNTED.test(inName ?? '') ? inName : undefined));
     this.#hasUnitsInNames ||= unitInName !== undefined;
     const name = unitInName === undefined ? raw : raw.replace(UNIT_AT_END, '');
+    const whole = this.#above.at(-1);
+    const part = ONLY.exec(name)?.[1];
+    // "Riêng huyện Bình Hà" has the quantity of the row above.
+    if (whole && hasFigures && part !== undefined && isPlaceName(part))
+      return {
+        name: whole.name,
+        unit: (!isDitto(unitCell) && unitCell) || whole.unit,
+        partPlace: part,
+        isTotal: false,
+      };
     const level = own ?? 2;
     // without numbers, a group holds until the next group
     this.#above = this.#above.filter(

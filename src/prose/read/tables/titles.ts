@@ -27,6 +27,7 @@ const AHEAD =
   /kịch bản|mục tiêu|kế hoạch(?! số)|dự toán|phấn đấu|phương hướng|phân bổ|(?<![A-Za-zÀ-ỹ])giao (?:chỉ tiêu|vốn)/u;
 const REACHED =
   /kết quả|thực hiện|tình hình|đạt được|báo cáo|tổng kết|số liệu|thống kê|(?<![A-Za-zÀ-ỹ])ước(?![A-Za-zÀ-ỹ])/u;
+const OF_RESULTS = /^(?:(?:bảng |biểu )?tổng hợp )?(?:kết quả|hiện trạng|quyết toán)/iu;
 const PLANNING_OFFICE = /(?:sở|phòng|ban|bộ) (?:tài chính ?-? ?)?kế hoạch/u;
 const ANNEX =
   /^\(?\s*(?:ban hành )?kèm theo\s+(báo cáo|nghị quyết|quyết định|kế hoạch|công văn|tờ trình|thông báo)/iu;
@@ -103,6 +104,9 @@ export function readTitle(lines: readonly string[], notes: readonly string[] = [
     const kind = kindOf(line);
     if (title.kind === undefined && kind !== undefined) title.kind = kind;
     if (ANNEX.test(line)) continue;
+    // A decision can also approve results, so the annex's own title outweighs the document that it belongs to.
+    if (title.kind === 'target' && title.text === '' && OF_RESULTS.test(line.replace(NUMBERED, '')))
+      title.kind = kind ?? 'actual';
     if (INDEX.test(line)) title.isIndex = true;
     title.isGrowth ||= GROWTH.test(line);
     if (

@@ -8,6 +8,8 @@ import { replaceIfFound } from '../../text/clause.ts';
 type Leftover = { cue: RegExp; pattern: RegExp; by?: string };
 
 const LEFTOVERS: readonly Leftover[] = [
+  // "[Mạng lưới y tế] đạt 14 bác sĩ và 50 giường bệnh trên một vạn dân"
+  { cue: /y tế [bg]/u, pattern: /^(?:mạng lưới|hệ thống|ngành) y tế (?=bác s[ĩỹ]|giường bệnh)/iu, by: 'số ' },
   // "GRDP [quý sau] cao hơn quý trước", "công nghiệp [phục hồi] ấn tượng", "du lịch [nổi] lên là trụ cột"
   {
     cue: / sau| hồi| nổi/u,

@@ -24,7 +24,7 @@ export function dateAfterComparedYear(drafts: readonly Draft[], { text, sentence
   }
 }
 
-const BEFORE_PARTS = /so với [^;]* của năm (\d{4})[;,] trong đó/u;
+const BEFORE_PARTS = /(?:so với|hơn mức) [^;]* của năm (\d{4})[;,] trong đó/u;
 
 /** "Thu 900 tỷ đồng, thấp hơn so với 1.100 tỷ đồng của năm 2025; trong đó …": the parts are those of the result. */
 export function datePartsAfterComparison(drafts: readonly Draft[], { text }: Prose): void {

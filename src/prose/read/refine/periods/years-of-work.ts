@@ -4,7 +4,7 @@
 import type { Draft, Prose } from '../../site.ts';
 
 const LOOKS_BACK =
-  /^(?:Sau|Qua|Nhìn lại) (?:hơn |gần )?([3-9]|[1-3]\d) năm (?:xây dựng|thực hiện|triển khai|nỗ lực|phấn đấu)/u;
+  /^(?:Sau|Qua|Nhìn lại|(?:Như vậy|Đến nay),? (?:sau|qua)) (?:hơn |gần )?([3-9]|[1-3]\d) năm (?:xây dựng|thực hiện|triển khai|nỗ lực|phấn đấu)/u;
 /** What adds up from year to year. A rate or a stock is that of the last year. */
 const WORK =
   /^(?:tổng )?(?:xây|nâng cấp|làm mới|cải tạo|bê tông|nhựa hóa|cứng hóa|kiên cố|huy động|hiến|đóng góp|xóa|đào tạo|nguồn (?:lực|vốn)|kinh phí)(?![A-Za-zÀ-ỹ])/iu;
@@ -44,15 +44,19 @@ export function closeCapitalYear(drafts: readonly Draft[]): void {
 }
 
 const SEASON_OVER_NEW_YEAR = /vụ (?:lúa )?(?:đông ?-? ?xuân|chiêm xuân)(?: năm)? (\d{4}) ?- ?(\d{4})/iu;
+/** In the figure's own clause. */
+const SPRING_CROP = /vụ (?:lúa |chiêm )?xuân(?: năm)? (\d{4})(?![^\d.]*[,;])/iu;
 
 /** "Vụ đông xuân 2026-2027 đã trồng 200 ha", in December 2026: that crop counts for the year of its harvest. */
 export function spanComingSeason(drafts: readonly Draft[], { text, sentences }: Prose): void {
-  if (!SEASON_OVER_NEW_YEAR.test(text)) return;
+  if (!SEASON_OVER_NEW_YEAR.test(text) && !SPRING_CROP.test(text)) return;
   for (const draft of drafts) {
     const start = sentences[draft.sentence]?.start ?? 0;
     const opening = text.slice(start, Math.min(draft.at ?? draft.start, start + 120));
     const [, sown, harvested] = SEASON_OVER_NEW_YEAR.exec(opening) ?? [];
     if (draft.period === sown && Number(harvested) === Number(sown) + 1)
       draft.period = `${sown}/${harvested}`;
+    const spring = SPRING_CROP.exec(opening)?.[1];
+    if (Number(spring) === Number(draft.period) + 1) draft.period = `${draft.period}/${spring}`;
   }
 }
