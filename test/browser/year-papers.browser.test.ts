@@ -334,10 +334,10 @@ Về việc điều chỉnh một số chỉ tiêu phát triển kinh tế - xã
 
 it('names a result that waits for an answer, then updates the draft around the words of the editor', async () => {
   await app.withPage('vanphong', WIDE, async (page) => {
-    const later = PAPERS['ca-nam.txt'].replace('Ngày 20', 'Ngày 29').replace('870', '915');
+    const earlier = PAPERS['ca-nam.txt'].replace('Ngày 20', 'Ngày 18').replace('870', '915');
     await page.goto('/app/readings');
     await page.locator('input[type=file]').setInputFiles(
-      [PAPERS['nghi-quyet.txt'], PAPERS['ca-nam.txt'], later].map((text, at) => ({
+      [PAPERS['nghi-quyet.txt'], PAPERS['ca-nam.txt'], earlier].map((text, at) => ({
         name: `nam-2008-${at}.txt`,
         mimeType: 'text/plain',
         buffer: Buffer.from(text.replaceAll('2023', '2008')),

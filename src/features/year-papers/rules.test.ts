@@ -171,7 +171,7 @@ describe('questions', () => {
     expect(line(dropped[0]!).counts).toMatchObject({ other: 1, waiting: 0 });
   });
 
-  it('are asked once for two documents, for any number of differing figures; the earlier ones stay valid', () => {
+  it('are asked once for two documents, for any number of differing figures; without dates, both wait', () => {
     const half = { period: '2023-H1' };
     const papers = [
       paperOf('a', {
@@ -187,7 +187,7 @@ describe('questions', () => {
     ];
     const { questions, held } = ask(papers);
     expect(questions.map(({ kind, figures }) => [kind, figures.length])).toEqual([['two_papers', 4]]);
-    expect([...held]).toEqual(['b m0', 'b m1']);
+    expect([...held]).toEqual(['a m0', 'b m0', 'a m1', 'b m1']);
     const after = answered(papers, questions[0]!, 'use-older');
     expect(after[1]!.states.m0).toMatchObject({ status: 'left_out' });
     expect(ask(after).questions[0]!.chosen).toBe('use-older');

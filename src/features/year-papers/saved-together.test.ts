@@ -98,6 +98,36 @@ it.each([
   expect(await draftOf({ 'nghi-quyet.txt': `${RESOLUTION}\n- ${target}`, ...reports })).toContain(words);
 });
 
+describe('two results of a target, while nobody has chosen one', () => {
+  const first = report(2, 'Thu ngân sách nhà nước đạt 4.100 tỷ đồng, trong đó thu nội địa 3.700 tỷ đồng.');
+  const amountsIn = async (later: string) =>
+    (await draftOf({ 'a.txt': first, 'b.txt': later })).match(/[\d.]+(?= tỷ)/g);
+
+  it('give the later one, without the parts of the earlier', async () => {
+    expect(await amountsIn(report(28, 'Thu ngân sách nhà nước đạt 4.520 tỷ đồng.'))).toEqual(['4.520']);
+  });
+
+  it.each([
+    ['are too far apart', report(28, 'Thu ngân sách nhà nước đạt 1.500 tỷ đồng.')],
+    ['have the same date', report(2, 'Thu ngân sách nhà nước đạt 4.520 tỷ đồng.')],
+  ])('give neither where they %s', async (_, later) => {
+    expect(await amountsIn(later)).toBeNull();
+  });
+});
+
+it('takes the rate of poverty from an annex that a decision approves, without its base', async () => {
+  const draft = await draftOf({
+    'ho-ngheo.csv': `KẾT QUẢ RÀ SOÁT HỘ NGHÈO NĂM 2023;;;
+(Kèm theo Quyết định số 91/QĐ-UBND ngày 22/12/2023);;;
+Huyện;Tổng số hộ dân cư;Số hộ nghèo;Tỷ lệ hộ nghèo (%)
+Huyện Bình Hà;30.000;900;3,00
+Huyện An Lộc;20.000;820;4,10
+Toàn tỉnh;50.000;1.720;3,44`,
+  });
+  expect(draft).toContain('3,44%');
+  expect(draft).not.toContain('50.000');
+});
+
 it('lets a later share of the plan replace a rate of disbursement', async () => {
   const draft = await draftOf({
     'a.txt': report(2, 'Giải ngân vốn đầu tư công ước đạt 97,2%.'),

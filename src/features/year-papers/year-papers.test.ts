@@ -70,8 +70,8 @@ describe('the documents of a year', () => {
     ]);
     expect(year.papers.map(({ cells }) => cells.map(({ state }) => state).join())).toEqual([
       'plan,plan,plan',
-      'part',
       'wait',
+      'part',
       'full,full',
     ]);
     expect(year.questions.map(({ kind, chosen }) => [kind, chosen])).toEqual([['two_papers', null]]);
@@ -138,14 +138,14 @@ describe('saving the documents of a year', () => {
     const [question] = year.questions;
     expect(question).toMatchObject({ kind: 'two_papers', waiting: 1 });
     const draft = year.papers.find(({ status }) => status === 'draft')!;
-    const { decisions } = question!.answers.find(({ id }) => id === 'use-newer')!;
+    const { decisions } = question!.answers.find(({ id }) => id === 'use-older')!;
     expect(decisions.map(({ readingId }) => readingId)).toEqual([draft.readingId]);
     await world.call('nga', readings.saveDecisions, {
       id: draft.readingId,
       since: draft.revision,
       decisions,
     });
-    expect((await open(world)).questions[0]!.chosen).toBe('use-newer');
+    expect((await open(world)).questions[0]!.chosen).toBe('use-older');
     const { body } = await saveAll(world);
     expect(body).toMatchObject({ figures: 1, waiting: 0 });
     expect(body.papers[0]!.documentId).toBe(draft.documentId);
@@ -230,7 +230,7 @@ describe('saving the documents of a year', () => {
       [false, true],
     ]);
     const left = (await open(world)).papers.filter(({ status }) => status === 'draft');
-    expect(left.map(({ fileName }) => fileName)).toEqual(['sau-thang-ky-lai.txt', 'bao-cao-nam.txt']);
+    expect(left.map(({ fileName }) => fileName)).toEqual(['sau-thang.txt', 'bao-cao-nam.txt']);
   });
 
   it('names the invalid field', async () => {
@@ -308,7 +308,7 @@ describe('the questions of a year', () => {
       'nq.txt': RESOLUTION,
       ...Object.fromEntries(revenues.map((value, i) => [`${i}.txt`, halfYear(`2${i}`, value)])),
     });
-    expect((await open(world)).questions).toMatchObject([{ kind: 'two_papers', waiting: 2 }]);
+    expect((await open(world)).questions).toMatchObject([{ kind: 'two_papers', waiting: 4 }]);
     await answer(world, 'use-older');
     await saveAll(world, '2022-12-09');
     expect(await resultsOf(world)).toEqual(['2150', null, null]);

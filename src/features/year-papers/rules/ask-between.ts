@@ -107,6 +107,19 @@ const listParts = (papers: Papers, pair: Pair, side: Side): Figure[] => {
   });
 };
 
+/**
+ * Until the answer, a saved figure stays in use. Of two new ones the later is used, as when they are saved one by one;
+ * neither is where their order is unknown or they are too far apart for a revision.
+ */
+const listWaitingSides = (papers: Papers, pair: Pair): Side[] => {
+  const paperOf = ({ readingId }: Figure) => mustGet(papers, readingId);
+  const later = paperOf(pair.newer).issuedOn ?? '';
+  const isRevised = pair.alike.older
+    .map(paperOf)
+    .every(({ status, issuedOn }) => status === 'draft' && issuedOn !== null && issuedOn < later);
+  return isRevised && !isFarApart(pair) ? ['older'] : ['older', 'newer'];
+};
+
 /** One question for two documents, for any number of differing figures. */
 export const askTwoPapers = (papers: Papers, figures: readonly Figure[]): Drafted[] => {
   const byPapers = Map.groupBy(
@@ -137,8 +150,12 @@ export const askTwoPapers = (papers: Papers, figures: readonly Figure[]): Drafte
           id: `papers-${key.replace(' ', '-')}`,
           kind: 'two_papers',
           figures: pairs.flatMap(({ older, newer }) => [older, newer]),
-          // The earlier figure is valid until the user decides otherwise.
-          waiting: pairs.flatMap(({ alike }) => alike.newer),
+          waiting: pairs.flatMap((pair) =>
+            listWaitingSides(papers, pair).flatMap((side) => [
+              ...pair.alike[side],
+              ...listParts(papers, pair, side),
+            ]),
+          ),
           answers: [use('older'), use('newer')],
         },
         pairs.every(({ older, newer }) => !isInPlay(older) || !isInPlay(newer)),

@@ -113,7 +113,7 @@ export const words = defineWords('yearPapers', {
     compose: 'Soạn thông báo',
     unsaved: 'Còn {{count}} văn bản của năm {{year}} chưa lưu xong, nên số liệu có thể thiếu.',
     unsavedTargets: '{{count}} chỉ tiêu chưa vào nghị quyết và chưa được tính.',
-    waitingResults: 'Số của {{names}} còn chờ trả lời; kết quả đang dùng có thể là số cũ.',
+    waitingResults: 'Số của {{names}} còn chờ trả lời, nên kết quả có thể đổi.',
     toUnsaved: 'Xem các văn bản',
     adjustments: 'Văn bản điều chỉnh {{count}} chỉ tiêu',
     adjustWhy:
@@ -249,7 +249,7 @@ export const words = defineWords('yearPapers', {
     unsaved_one: '{{count}} document of {{year}} is not saved in full, so figures may be missing.',
     unsavedTargets: '{{count}} targets are not in the resolution yet and are not counted.',
     unsavedTargets_one: '{{count}} target is not in the resolution yet and is not counted.',
-    waitingResults: 'A figure of {{names}} waits for an answer; the result in use may be an older one.',
+    waitingResults: 'A figure of {{names}} waits for an answer, so the result may change.',
     toUnsaved: 'See the documents',
     adjustments: 'Documents adjust {{count}} targets',
     adjustments_one: 'A document adjusts {{count}} target',
