@@ -9,7 +9,7 @@ export const records = {
     page: '/announcements/:id',
     isSearchable: true,
     shownIn: ['/api/announcements', '/api/approvals', '/api/decisions'],
-    editedIn: ['/api/announcements/:id'],
+    editedIn: ['/api/announcements/:id', '/api/announcements/:id/updates'],
     isApartFromFigures: true,
     webhookTopic: 'announcements',
   },

@@ -1,6 +1,6 @@
 // The notice that figures have changed since the draft was written, and the review of what that changes in its text.
 import { Button } from '@mantine/core';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { contract, DraftUpdate } from '../../../features/announcements/contract.ts';
 import { diffWords } from '../../../kernel/diff.ts';
 import { Dialog } from '../../components/dialog.tsx';
@@ -19,6 +19,11 @@ export function DraftUpdates({ work }: { work: WorkingCopy }) {
   const { data, refetch, isFetching } = useRead(contract.listDraftUpdates, { id });
   const apply = useWrite(contract.applyDraftUpdates, { refreshes: ['/api/announcements/:id/'] });
   const [opened, setOpened] = useState(false);
+  const isSaved = work.status.state === 'saved';
+  // The list costs as much as a new draft, so it follows the saved text only while it is shown.
+  useEffect(() => {
+    if (opened && isSaved) refetch();
+  }, [opened, isSaved, refetch]);
   if (!data?.digest) return null;
   const { digest, updates } = data;
   const close = () => setOpened(false);
@@ -61,11 +66,7 @@ export function DraftUpdates({ work }: { work: WorkingCopy }) {
                 {s('cancel')}
               </Button>
               {/* The server updates the saved text, so what was just typed has to be saved first. */}
-              <Button
-                loading={apply.isPending}
-                disabled={work.status.state !== 'saved' || isFetching}
-                onClick={submit}
-              >
+              <Button loading={apply.isPending} disabled={!isSaved || isFetching} onClick={submit}>
                 {t('applyUpdates')}
               </Button>
             </div>

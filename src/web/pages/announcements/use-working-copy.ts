@@ -74,12 +74,8 @@ const useShare = (id: string) => {
   return useCallback(
     (saved: Announcement) => {
       queries.setQueriesData({ queryKey: [contract.getAnnouncement.path, { id }] }, saved);
-      // These are read from what was saved.
-      for (const { path } of [
-        contract.listAnnouncementSources,
-        contract.listAnnouncementOrigins,
-        contract.listDraftUpdates,
-      ])
+      // Both are read from what was saved.
+      for (const { path } of [contract.listAnnouncementSources, contract.listAnnouncementOrigins])
         queries.invalidateQueries({ queryKey: [path, { id }] });
     },
     [id, queries],
