@@ -30,7 +30,13 @@ const contradictsShare = ({ value, unit, relations }: YearResult, plan: Relation
   );
 };
 
-const CHECKS = [isOfGrownAmount, isPointsOfMultiple, contradictsShare];
+/** "9 dự án, vốn 450 tỷ đồng (năm trước 7 dự án)": last year's count is not that of the money. */
+const isCountBesideMoney = (result: YearResult, { type, unit }: Relation): boolean =>
+  type === 'prior_value' &&
+  /(?:đồng|USD)$/u.test(result.unit ?? '') &&
+  /^(?:dự án|doanh nghiệp|hộ|người|vụ)$/u.test(unit ?? '');
+
+const CHECKS = [isCountBesideMoney, isOfGrownAmount, isPointsOfMultiple, contradictsShare];
 
 export const withoutMisplacedComparisons = (result: YearResult): YearResult => ({
   ...result,

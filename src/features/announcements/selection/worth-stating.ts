@@ -110,6 +110,7 @@ export const isWorthStating = (result: YearResult): boolean =>
   isResultOfYear(result) &&
   !OF_OTHERS.test(result.name) &&
   !OF_PART.test(result.name) &&
+  result.unit !== 'nữ' &&
   !ALL_HOUSEHOLDS.test(result.name) &&
   (isFollowed(result) || !OF_GROUP.test(result.name)) &&
   (result.whole !== undefined || !OF_OWNERS.test(result.name)) &&

@@ -76,6 +76,14 @@ const hasOtherSign = ({ form, isGrowth, value }: Wanted, { nameVi, planned }: Ta
 const countsLeavers = ({ name }: Wanted, { nameVi }: Target): boolean =>
   name.includes('thoát nghèo') && /^(?:tổng |số )*hộ nghèo$/iu.test(nameVi);
 
+/** Nor are those still in it the fall of their number. */
+const countsRemaining = ({ name, form, value, clause = '' }: Wanted, { nameVi, unit }: Target): boolean =>
+  !form &&
+  unit === 'hộ' &&
+  !REDUCES.test(name) &&
+  /^giảm (?:số )?hộ/iu.test(nameVi) &&
+  clause.includes(`còn ${value} hộ`);
+
 const BESIDE_EXCELLENT = /xuất sắc\D*\d.{0,120}hoàn thành tốt(?!.*trở lên)/u;
 
 /** "14% xuất sắc, [76%] hoàn thành tốt" is one of the two grades that "hoàn thành tốt trở lên" counts. */
@@ -92,6 +100,7 @@ export const isOtherForm = (wanted: Wanted, value: DecimalString, of: Target): b
   hasOtherSign(wanted, of) ||
   isOtherGrade(wanted, of) ||
   countsLeavers(wanted, of) ||
+  countsRemaining(wanted, of) ||
   (of.isAddition === true &&
     !wanted.isAddition &&
     ARRIVES_AT.exec(wanted.clause ?? '')?.[1] === wanted.value);

@@ -17,7 +17,8 @@ export function isLocality(text: string, name: readonly Item[]): boolean {
   if (last?.t === 'word' && last.text === last.key) return false;
   const words = name.filter((x) => x.t !== 'mark' && x.t !== 'time');
   const first = words[0];
-  if (first === undefined) return false;
+  // "Sâm Ngọc Linh" is a crop.
+  if (first === undefined || first.key === 'sâm') return false;
   const level = levelLength(first.key, words[1]?.key);
   const length = words.length - level;
   return (

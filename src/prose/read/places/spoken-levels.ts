@@ -42,7 +42,7 @@ function levelBefore({ before, index, sentences, localities, at }: Site): string
   if (last === undefined) return undefined;
   const from = at - before.length + last.index;
   const isOver =
-    /^[^(]*\)| thì |, [^,]* của /u.test(before.slice(last.index)) ||
+    /^[^(]*\)| thì |, [^,]* (?:của|địa bàn) /u.test(before.slice(last.index)) ||
     localities[index]?.some(
       ({ start }) => start >= Math.max(from, sentences[index]?.start ?? 0) && start < at,
     );

@@ -39,6 +39,7 @@ test.each(['cao hơn', 'cao hơn hẳn', 'cao hơn nhiều'])(
 );
 
 test.each([
+  ['Diện tích cà phê đạt 900 ha; Sâm Ngọc Linh 40 ha.', 'Diện tích Sâm Ngọc Linh'],
   ['Kết nạp 90 đảng viên, nâng tổng số lên 2.400 đồng chí.', 'tổng số đảng viên'],
   ['Người dân hiến đất, góp công cùng Nhà nước làm 21 km đường nội đồng.', 'làm đường nội đồng'],
   [
@@ -78,4 +79,14 @@ test('a row for one district has the quantity of the row above', () => {
     ['Tỷ lệ hộ nghèo', 'huyện Bình Hà'],
     ['Tỷ lệ che phủ rừng', undefined],
   ]);
+});
+
+test.each([
+  [
+    'Tỷ trọng nông nghiệp; công nghiệp - xây dựng; dịch vụ lần lượt là 21,2% - 41,6% - 37,2%.',
+    ['21.2', '41.6', '37.2'],
+  ],
+  ['Giá trị sản xuất 3.100 tỷ đồng, vừa đủ kế hoạch và cao hơn năm 2025 trên 12%.', ['3100']],
+])('%s has the figures %j', (text, values) => {
+  expect(read(text).map(({ value }) => value)).toEqual(values);
 });

@@ -9,6 +9,7 @@ import { aimPastComparedYear, dateAfterComparedYear, datePartsAfterComparison } 
 import { continueBreakdowns } from './continued-results.ts';
 import { readContrastedResults } from './contrasted-results.ts';
 import { endPaymentsSoFar, endRunningTotals, markCutOffs } from './cut-off.ts';
+import { aimAnswers } from './interviews.ts';
 import { followLeadFigure } from './lead-figure.ts';
 import { dateListedYears } from './listed-years.ts';
 import { dateOpeningStock } from './opening-stock.ts';
@@ -70,6 +71,7 @@ export const PERIOD_STEPS: readonly Step[] = [
   dateAfterComparedYear,
   datePartsAfterComparison,
   aimPastComparedYear,
+  aimAnswers,
   aimPromisedJobs,
   aimMinimums,
   aimParagraphsWithFloors,

@@ -1,4 +1,4 @@
-import { AFTER_PERCENT, BEFORE_FIGURE, type Synonym } from './synonym.ts';
+import { AFTER_PERCENT, BEFORE_FIGURE, CLAUSE_START, type Synonym } from './synonym.ts';
 
 /** The clause after a figure, which compares it. */
 const AFTER_FIGURE = /\d[^,;.\n]{0,30}(?:, |\()(?:tăng |cao )?(?:gần |hơn )?$/u;
@@ -116,6 +116,7 @@ const LEVELS: Synonym[] = [
 ];
 
 const CHANGES: Synonym[] = [
+  { usual: 'hơn mức', others: 'hơn (hẳn|nhiều|rất nhiều|đáng kể|đôi chút) mức', before: /(?:cao|thấp) $/u },
   { usual: 'lần lượt tăng', others: 'tăng tương ứng', before: /[A-Za-zÀ-ỹ] $/u, after: /^ [\d,]+ ?%[,;] \d/ },
   {
     usual: 'đạt',
@@ -192,6 +193,7 @@ const CHANGES: Synonym[] = [
 ];
 
 const PLANS: Synonym[] = [
+  { usual: 'đạt kế hoạch', others: 'vừa (đủ|bằng|đúng) kế hoạch', before: CLAUSE_START, after: /^ và /u },
   // "Vượt mức 100% kế hoạch" passes a mark, and "vượt mức 12% kế hoạch" exceeds the plan.
   {
     usual: 'vượt',

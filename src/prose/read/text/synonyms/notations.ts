@@ -28,6 +28,11 @@ const NOTATIONS: { pattern: string; usual: string }[] = [
   // "15,03% - 39,81 - 45,16%": the middle one of three shares has lost its sign.
   { pattern: String.raw`% - (\d\d?,\d\d?)(?= - \d\d?,\d\d?%)`, usual: '% - $1%' },
   { pattern: 'Mười tháng qua(?=,)', usual: '10 tháng qua' },
+  // "Tỷ trọng nông nghiệp; công nghiệp; dịch vụ lần lượt là"
+  {
+    pattern: String.raw`;(?=[^\d.,\n]{5,70} lần lượt )(?<=(?:[Tt][ỷỉ] trọng|[Cc]ơ cấu) [^\d.,\n]{5,90})`,
+    usual: ',',
+  },
   // "06 (sáu) tháng"
   { pattern: String.raw`\((?<=\d \()(?:ba|sáu|chín)\) tháng`, usual: 'tháng' },
   { pattern: String.raw`\((?<=% \()(?:trở lên|tối thiểu)\)`, usual: 'trở lên' },

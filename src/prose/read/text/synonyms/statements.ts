@@ -31,7 +31,6 @@ const OWN_PLACE: Synonym[] = ['tỉnh', 'huyện', 'xã', 'thành phố', 'thị
 );
 
 const CONNECTIVES: Synonym[] = [
-  { usual: 'hơn mức', others: 'hơn (hẳn|nhiều|rất nhiều|đáng kể|đôi chút) mức', before: /(?:cao|thấp) $/u },
   { usual: 'qua rà soát', others: 'sau (rà soát|khi rà soát|đợt rà soát)', before: CLAUSE_START },
   {
     usual: 'trong đó',
