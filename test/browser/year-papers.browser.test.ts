@@ -366,6 +366,8 @@ it('names a result that waits for an answer, then updates the draft around the w
     await text.getByText('915 triệu USD').waitFor();
     expect(await text.innerText()).toMatch(/2\/2 chỉ tiêu đạt và vượt.*Hạn chế\s+Giải ngân còn chậm\./s);
     expect(await page.getByRole('button', { name: 'Xem và cập nhật' }).count()).toBe(0);
-    expect(await page.getByRole('button', { name: 'Hoàn tác' }).isDisabled()).toBe(true);
+    await text.press('Control+z');
+    await text.press('Control+z');
+    expect(await text.innerText()).toMatch(/915\striệu/);
   });
 });
