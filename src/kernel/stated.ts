@@ -103,5 +103,7 @@ export const YearResult = StatedValue.extend({
   isOutdated: z.literal(true).optional(),
   /** Set where it was estimated before the last two months of the year, which later documents report on. */
   isForecast: z.literal(true).optional(),
+  /** The change on last year that its target states beside the amount: "5.000 tỷ đồng, [tăng 10%]". */
+  plannedChange: MeasureRelation.optional(),
 });
 export type YearResult = z.output<typeof YearResult>;

@@ -3,6 +3,7 @@
 import { factsByKey, type SnapshotContent, statedKey } from '../assessments/index.ts';
 import { countSubjectId } from '../document-figures/index.ts';
 import { statedCounts } from './compose/counts.ts';
+import { missedGrowthWarnings } from './compose/missed-growth.ts';
 import type { Announcement, Content } from './contract.ts';
 import type { KnownFact } from './queries/changes.ts';
 import { listLines, listRuns } from './rules.ts';
@@ -30,7 +31,7 @@ const againstTable = (stated: string, computed: string) => ({
   },
 });
 
-export const listWarnings = (
+const countWarnings = (
   content: Content,
   facts: ReadonlyMap<string, KnownFact>,
   snapshot: SnapshotContent,
@@ -54,3 +55,12 @@ export const listWarnings = (
   if (!stated) return [];
   return [printed.includes(computed) ? bothCounts(stated, computed) : againstTable(stated, computed)];
 };
+
+export const listWarnings = (
+  content: Content,
+  facts: ReadonlyMap<string, KnownFact>,
+  snapshot: SnapshotContent,
+): Announcement['warnings'] => [
+  ...countWarnings(content, facts, snapshot),
+  ...missedGrowthWarnings(snapshot),
+];

@@ -5,6 +5,7 @@ import type { Run, Section } from '../contract.ts';
 import { PROMPTS, SHORTCOMINGS } from '../rules.ts';
 import { paragraph, todo } from './blocks.ts';
 import { disputedRatings } from './disputed-ratings.ts';
+import { missedGrowthReminders } from './missed-growth.ts';
 import { statedMisses } from './stated-misses.ts';
 import { targetName } from './target-name.ts';
 
@@ -41,6 +42,7 @@ export const shortcomingsSection = (snapshot: SnapshotContent, reports: readonly
     blocks: [
       ...paragraph(text ? [{ text }] : []),
       ...statedMisses(snapshot.rows, reports),
+      ...missedGrowthReminders(snapshot),
       ...disputedRatings(snapshot),
       todo(PROMPTS.shortcomings),
     ],

@@ -47,7 +47,7 @@ const isSameFigure = (row: ScorecardRow, result: YearResult): boolean => {
 };
 
 /** The comparisons that documents make of a target's result; none where the result is another figure. */
-const comparisonsOf = (row: ScorecardRow, result: YearResult | undefined): Relation[] =>
+export const comparisonsOf = (row: ScorecardRow, result: YearResult | undefined): Relation[] =>
   result && isSameFigure(row, result) ? result.relations : [];
 
 const isRounded = (exact: string, printed: string): boolean =>

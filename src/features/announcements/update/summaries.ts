@@ -6,6 +6,7 @@ import { paragraph, todo } from '../compose/blocks.ts';
 import { countReminders, countsRuns, statedCounts } from '../compose/counts.ts';
 import { disputedRatings } from '../compose/disputed-ratings.ts';
 import { earlierParts } from '../compose/earlier-parts.ts';
+import { missedGrowthReminders } from '../compose/missed-growth.ts';
 import type { ResultWriter } from '../compose/result-writer.ts';
 import { missedTargets, nearlyMetTargets } from '../compose/shortcomings.ts';
 import type { Block, Content, Run } from '../contract.ts';
@@ -88,6 +89,7 @@ const listReminders = (writer: ResultWriter): Map<string, string> => {
   return new Map([
     ...below(RESULTS_OF, countReminders(writer.snapshot)),
     ...AREAS.flatMap((area) => below(AREA_WORDS[area].vi, earlierParts(writer, area))),
+    ...below(SHORTCOMINGS, missedGrowthReminders(writer.snapshot)),
     ...below(SHORTCOMINGS, disputedRatings(writer.snapshot)),
   ]);
 };

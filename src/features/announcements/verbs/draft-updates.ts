@@ -36,7 +36,7 @@ const getLastAmendmentId = async (ctx: Context, id: string): Promise<string> => 
 const digestOf = ({ facts, rows, results }: SnapshotContent): string => {
   const lines = [
     ...facts.map((one) => [factKey(one), one.name.vi, one.value, one.unit, one.band, one.kind, one.vintage]),
-    ...rows.filter(({ differs }) => differs).map(({ targetId, declared }) => [targetId, declared?.reason]),
+    ...rows.filter(({ declared }) => declared).map(({ targetId, declared }) => [targetId, declared?.reason]),
     ...results
       .filter((one) => one.qualifier ?? one.approx)
       .map((one) => [one.subjectId, one.qualifier, one.approx]),

@@ -1,10 +1,34 @@
+import { convertMeasure } from '../../../kernel/measure.ts';
 import { getPeriod } from '../../../kernel/period.ts';
 import type { YearResult } from '../../../kernel/stated.ts';
 import type { Context } from '../../../store/context.ts';
-import { chooseYearResults, listFigures } from '../../document-figures/index.ts';
+import { chooseYearResults, type DocumentFigure, listFigures } from '../../document-figures/index.ts';
 import { getRootUnit } from '../../indicators/index.ts';
 import type { ScorecardRow } from '../contract.ts';
 import { measuredRows } from '../rules.ts';
+
+const CHANGES = new Set(['yoy_pct', 'pct_of_prior', 'yoy_pp', 'yoy_abs']);
+
+/** From the words that the plan was read from. An amount that was amended since has lost its growth. */
+const findPlannedChange = (
+  { baselines, indicator }: ScorecardRow,
+  figures: readonly DocumentFigure[],
+): YearResult['plannedChange'] => {
+  const plan = baselines.find(({ isRating }) => isRating);
+  if (!plan?.source || !indicator) return undefined;
+  const { documentId, start } = plan.source;
+  const stated = figures.find(
+    ({ subjectId, source }) =>
+      subjectId === indicator.id && source.documentId === documentId && source.start === start,
+  );
+  const amount = stated?.value ?? stated?.valueMin;
+  const level = amount && convertMeasure(amount, stated?.unit ?? indicator.unit, indicator.unit);
+  if (!level || Number(level) !== Number(plan.value ?? plan.valueMin)) return undefined;
+  // The figure of a target for growth alone repeats itself as a comparison.
+  return stated?.relations.find(
+    ({ type, value, valueMin }) => CHANGES.has(type) && (value ?? valueMin) !== amount,
+  );
+};
 
 /**
  * The results that documents state for the whole body and period. Restricted documents are left out, because
@@ -24,8 +48,14 @@ export const loadYearResults = async (
   );
   const targets = new Map(
     measuredRows(rows).flatMap((row) =>
-      row.indicator && row.unit.id === root.id ? [[row.indicator.id, row.targetId] as const] : [],
+      row.indicator && row.unit.id === root.id ? [[row.indicator.id, row] as const] : [],
     ),
   );
-  return chooseYearResults(figures, period, (subjectId) => targets.get(subjectId) ?? null);
+  return chooseYearResults(figures, period, (subjectId) => targets.get(subjectId)?.targetId ?? null).map(
+    (result) => {
+      const row = targets.get(result.subjectId);
+      const plannedChange = row && findPlannedChange(row, figures);
+      return plannedChange ? { ...result, plannedChange } : result;
+    },
+  );
 };
