@@ -4,8 +4,10 @@ import { factsByKey, type SnapshotContent, statedKey } from '../assessments/inde
 import { countSubjectId } from '../document-figures/index.ts';
 import { statedCounts } from './compose/counts.ts';
 import { missedGrowthWarnings } from './compose/missed-growth.ts';
+import { statedMissWarnings } from './compose/stated-misses.ts';
 import type { Announcement, Content } from './contract.ts';
 import type { KnownFact } from './queries/changes.ts';
+import type { PeriodReport } from './queries/period-reports.ts';
 import { listLines, listRuns } from './rules.ts';
 
 const MET = countSubjectId('met_or_exceeded');
@@ -60,7 +62,9 @@ export const listWarnings = (
   content: Content,
   facts: ReadonlyMap<string, KnownFact>,
   snapshot: SnapshotContent,
+  reports: readonly PeriodReport[],
 ): Announcement['warnings'] => [
   ...countWarnings(content, facts, snapshot),
   ...missedGrowthWarnings(snapshot),
+  ...statedMissWarnings(snapshot, reports),
 ];

@@ -60,3 +60,8 @@ test('an article is titled by its headline, below the links of its site', () => 
   const text = `Video Báo in Podcast Infographic\nAn Sơn được mùa muối\n${UNDATED}`;
   expect(suggestHeader(readFacts(text), text, 'bai-bao.txt', undefined).title).toBe('An Sơn được mùa muối');
 });
+
+test('a report without figures is of the past year that its title names', () => {
+  const text = 'Ngày 10 tháng 1 năm 2027\nBÁO CÁO\nKết quả năm 2026\n\nThu ngân sách không đạt dự toán.';
+  expect(suggestHeader(readFacts(text), text, 'bao-cao.txt', undefined).period).toBe('2026');
+});

@@ -48,7 +48,7 @@ export const suggestHeader = (
     issuer: header.issuer?.text.replace(/\s+/g, ' ').trim() ?? null,
     issuedOn,
     title: title.slice(0, 1000) || fileName,
-    period: suggestPeriod(facts, issuedOn),
+    period: reviewedInTitle(facts, title, issuedOn) ?? suggestPeriod(facts, issuedOn),
     theme: facts.theme?.text.slice(0, 300) ?? null,
     place: facts.place ?? null,
     level: facts.level,
@@ -160,6 +160,12 @@ const suggestPeriod = ({ measures }: Facts, issuedOn: string | null): string | n
   // An article of July that recalls one figure of the year before is not about that year.
   const isOfIssue = undated * 2 > results.length && Number(issuedOn.slice(5, 7)) > LAST_MONTH_OF_REVIEWS;
   return withinIssue(isOfIssue && common < issuedOn.slice(0, 4) ? issuedOn.slice(0, 4) : common, issuedOn);
+};
+
+/** A report of January can review the year before in words alone. */
+const reviewedInTitle = ({ measures }: Facts, title: string, issuedOn: string | null): string | null => {
+  const year = /năm (\d{4})/iu.exec(title)?.[1];
+  return year && measures.length === 0 && issuedOn?.startsWith(String(Number(year) + 1)) ? year : null;
 };
 
 const LAST_MONTH_OF_REVIEWS = 2;

@@ -4,6 +4,7 @@ import { AREA_WORDS, AREAS } from '../../../kernel/figures.ts';
 import { type Fact, factsByKey, type SnapshotContent } from '../../assessments/index.ts';
 import type { Conference } from '../../conferences/index.ts';
 import type { Block, Content, Run, Section } from '../contract.ts';
+import type { PeriodReport } from '../queries/period-reports.ts';
 import { NEXT_STEPS, OTHER_DECISIONS, PROMPTS, RESULTS_OF } from '../rules.ts';
 import { paragraph, todo } from './blocks.ts';
 import { countBlocks } from './counts.ts';
@@ -22,8 +23,8 @@ export type Material = {
   /** Of the members' self-reviews, a public text gets their number and nothing else. */
   selfReviews: number;
   next: NextYear | null;
-  /** The texts of the documents on the period, newest first. */
-  reports: readonly string[];
+  /** The documents on the period, newest first. */
+  reports: readonly PeriodReport[];
 };
 
 const areaBlocks = (writer: ResultWriter): Block[] => {

@@ -2,6 +2,7 @@
 import { lowerFirst } from '../../../prose/write/index.ts';
 import { partRows, type ScorecardRow, type SnapshotContent } from '../../assessments/index.ts';
 import type { Run, Section } from '../contract.ts';
+import type { PeriodReport } from '../queries/period-reports.ts';
 import { PROMPTS, SHORTCOMINGS } from '../rules.ts';
 import { paragraph, todo } from './blocks.ts';
 import { disputedRatings } from './disputed-ratings.ts';
@@ -35,13 +36,13 @@ export const nearlyMetTargets = ({ rows }: SnapshotContent): Run[] =>
     rows.filter(({ band }) => band === 'nearly_met'),
   );
 
-export const shortcomingsSection = (snapshot: SnapshotContent, reports: readonly string[]): Section => {
+export const shortcomingsSection = (snapshot: SnapshotContent, reports: readonly PeriodReport[]): Section => {
   const text = [...missedTargets(snapshot), ...nearlyMetTargets(snapshot)].map((run) => run.text).join(' ');
   return {
     heading: SHORTCOMINGS,
     blocks: [
       ...paragraph(text ? [{ text }] : []),
-      ...statedMisses(snapshot.rows, reports),
+      ...statedMisses(snapshot, reports),
       ...missedGrowthReminders(snapshot),
       ...disputedRatings(snapshot),
       todo(PROMPTS.shortcomings),

@@ -30,7 +30,7 @@ export const targetName = (row: ScorecardRow): string => {
 /** In characters, so that all names fit in one reminder. */
 const LONGEST_NAME = 60;
 
-const shortened = (name: string): string =>
-  name.length > LONGEST_NAME ? `${name.slice(0, LONGEST_NAME).replace(/ \S*$/u, '')}…` : name;
+export const shortened = (name: string, longest = LONGEST_NAME): string =>
+  name.length > longest ? `${name.slice(0, longest).replace(/ \S*$/u, '')}…` : name;
 
 export const quoteTarget = (row: ScorecardRow): string => `“${shortened(targetName(row))}”`;

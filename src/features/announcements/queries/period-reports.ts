@@ -54,3 +54,9 @@ export const listPeriodReports = async (
   const reports = rows.flatMap(({ text, ...report }) => (text === null ? [] : { ...report, text }));
   return { reports, skipped: rows.filter(({ text }) => text === null) };
 };
+
+/** Newest first. */
+export const listUnrestrictedReports = async (ctx: Context, period: string): Promise<PeriodReport[]> =>
+  (await listPeriodReports(ctx, period)).reports
+    .filter(({ confidentiality }) => confidentiality !== 'restricted')
+    .sort((a, b) => (b.issuedOn ?? '').localeCompare(a.issuedOn ?? ''));

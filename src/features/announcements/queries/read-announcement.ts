@@ -13,6 +13,7 @@ import {
   toHead,
 } from './announcements.ts';
 import { type KnownFact, listChanges } from './changes.ts';
+import { listUnrestrictedReports } from './period-reports.ts';
 
 /** The facts in a text, by id. */
 export const loadFacts = async (ctx: Context, ids: readonly string[]): Promise<Map<string, KnownFact>> =>
@@ -37,6 +38,7 @@ export const readAnnouncement = async (ctx: Context, id: string): Promise<Announ
   const facts = await loadFacts(ctx, listFactIds(content));
   const photos = await listPhotos(ctx.db, id);
   const snapshot = await getSnapshotHead(ctx.db, row.snapshot_id);
+  const reports = await listUnrestrictedReports(ctx, snapshot.period);
   return {
     ...toHead(row),
     snapshot: { id: snapshot.id, period: snapshot.period, takenAt: snapshot.takenAt, hash: snapshot.hash },
@@ -48,6 +50,6 @@ export const readAnnouncement = async (ctx: Context, id: string): Promise<Announ
     versions: await listVersions(ctx.db, id),
     changes: await listChanges(ctx, content, facts),
     hindrances: hindrancesOf(row, facts, photos),
-    warnings: listWarnings(content, facts, await getSnapshotContent(ctx, row.snapshot_id)),
+    warnings: listWarnings(content, facts, await getSnapshotContent(ctx, row.snapshot_id), reports),
   };
 };

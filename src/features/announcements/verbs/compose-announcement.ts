@@ -13,7 +13,7 @@ import { resolutionName } from '../compose/resolution-name.ts';
 import type { contract } from '../contract.ts';
 import { freezeNextYear } from '../queries/next-year.ts';
 import { officialFor } from '../queries/official-fields.ts';
-import { listPeriodReports } from '../queries/period-reports.ts';
+import { listUnrestrictedReports } from '../queries/period-reports.ts';
 import { readAnnouncement } from '../queries/read-announcement.ts';
 import { RESULTS_OF, tidyContent } from '../rules.ts';
 
@@ -30,12 +30,6 @@ const withoutRestricted = async (ctx: Context, snapshot: SnapshotContent): Promi
   const openIds = new Set(open.map(({ id }) => id));
   return { ...snapshot, results: snapshot.results.filter(({ source }) => openIds.has(source.documentId)) };
 };
-
-const listReportTexts = async (ctx: Context, period: string): Promise<string[]> =>
-  (await listPeriodReports(ctx, period)).reports
-    .filter(({ confidentiality }) => confidentiality !== 'restricted')
-    .sort((a, b) => (b.issuedOn ?? '').localeCompare(a.issuedOn ?? ''))
-    .map(({ text }) => text);
 
 const conferenceFor = async (
   ctx: Context,
@@ -67,7 +61,7 @@ export const composeAnnouncement: Verb<typeof contract.composeAnnouncement> = as
 
   const snapshot = await getSnapshotContent(ctx, chosen);
   const next = await freezeNextYear(ctx, snapshot.period, conference?.days);
-  const reports = await listReportTexts(ctx, snapshot.period);
+  const reports = await listUnrestrictedReports(ctx, snapshot.period);
   const selfReviews = conference ? await countHeldReviews(ctx.db, conference.id) : 0;
   const named = title || (conference ? titleOf(conference) : `${RESULTS_OF} ${resolutionName(snapshot)}`);
   const official = await officialFor(ctx, named.charAt(0).toLocaleLowerCase('vi') + named.slice(1));

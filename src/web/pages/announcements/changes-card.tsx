@@ -92,7 +92,7 @@ export function Hindrances({ announcement }: { announcement: Announcement }) {
       <h3>{t('hindrances')}</h3>
       {announcement.isResolutionDraft && <p className="note warn small">{t('resolutionDraft')}</p>}
       {announcement.warnings.map(({ code, message }) => (
-        <p key={code} className="note warn small">
+        <p key={code + message.vi} className="note warn small">
           {message[lang]}
         </p>
       ))}

@@ -86,7 +86,7 @@ export function TextCard({ decision, isFirst, onDone }: Props) {
       </p>
       <ReadLink decision={decision} />
       {decision.warnings.map(({ code, message }) => (
-        <p key={code} className="notice">
+        <p key={code + message.vi} className="notice">
           {message[f.lang]}
         </p>
       ))}
