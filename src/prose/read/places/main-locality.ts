@@ -9,8 +9,8 @@ import {
   isAboveDistricts,
   isOnlyOfCommune,
   levelAsSubject,
-  opensWithProvince,
   ownLevel,
+  startOfProvinceFigures,
 } from './own-level.ts';
 import { seatOf, taxAreaOf } from './seats.ts';
 import { listMentions } from './subject-mentions.ts';
@@ -56,11 +56,12 @@ export function mainLocality(
   let best: { place: Locality; score: number } | null = null;
   const isHigher = named.size > 0 && isAboveCommunes(text);
   const isProvincial = isHigher && isAboveDistricts(text);
+  const provinceFigures = startOfProvinceFigures(text);
   for (const { place, score } of [...named.values(), ...bare.values()]) {
     if (isHigher && score < 3 && (tierOf(place) === 0 || tierOf(place) === 1)) continue;
     if (isProvincial && score < 4 && place.level !== '' && place.level !== 'tỉnh') continue;
     const isPart = score < 4 && (tierOf(place) === 1 || tierOf(place) === 2);
-    if (isPart && opensWithProvince(text, place.start)) continue;
+    if (isPart && provinceFigures < place.start) continue;
     const name = nameKey(place.name);
     // A province in the title does not become its capital of the same name because a list mentions that.
     const alone =

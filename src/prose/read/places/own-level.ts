@@ -46,10 +46,10 @@ export const isAboveDistricts = (text: string): boolean =>
     !DISTRICT_AS_WHOLE.test(text) &&
     !COMMUNE_AS_WHOLE.test(text));
 
-/** Whether a text has stated several figures for the whole province, the first of them before `at`. */
-export const opensWithProvince = (text: string, at: number): boolean => {
+/** Where the first of several figures for the whole province is; infinite in a text that has fewer than two. */
+export const startOfProvinceFigures = (text: string): number => {
   const [first, second] = text.matchAll(/[Tt]oàn tỉnh(?! \p{Lu})(?=[^.\n]{0,80}\d)/gu);
-  return first !== undefined && second !== undefined && first.index < at;
+  return first !== undefined && second !== undefined ? first.index : Number.POSITIVE_INFINITY;
 };
 
 const WHOLE_TOWN =

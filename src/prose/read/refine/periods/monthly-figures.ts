@@ -6,6 +6,7 @@ const MONTH_OR_QUARTER = /-(?:\d\d|Q\d)$/;
 /** A balance can be compared with the month before, and still be that of the year's end. */
 const FLOW = /bán lẻ|doanh thu|kim ngạch|(?:xuất|nhập) khẩu|sản xuất|IIP|vận (?:chuyển|tải)|khách/iu;
 const ON_MONTH = /^[^;(]* so (?:với )?(?:tháng trước|cùng tháng|tháng cùng kỳ)/u;
+const isOnMonth = (words: string): boolean => words.includes('tháng') && ON_MONTH.test(words);
 const THEN_YEAR = /^[,;] (?:(?:l(?:ũy|uỹ) kế|tính chung|ước) )*cả năm(?: \d{4})? (?:ước )?đạt $/u;
 const SECOND_BASE = /^So với (?:cùng kỳ|tháng 12)[^,]*, /u;
 const BREAKDOWN = /^(?:Xét theo|Theo ngành) /u;
@@ -44,7 +45,7 @@ export const dateMonthlyFigures: Step = (drafts, prose) => {
         draft.period = monthly.period;
       else if (isUndated && monthly && monthly === drafts[i - 1] && goesOn(draft, monthly, prose))
         draft.period = monthly.period;
-      else if (isUndated && ON_MONTH.test(text.slice(draft.at, draft.end)) && FLOW.test(draft.indicator))
+      else if (isUndated && isOnMonth(text.slice(draft.at, draft.end)) && FLOW.test(draft.indicator))
         draft.period = `${year}-${String(paper.month).padStart(2, '0')}`;
     }
     if (MONTH_OR_QUARTER.test(draft.period ?? '')) monthly = draft;

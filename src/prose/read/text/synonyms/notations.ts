@@ -156,7 +156,7 @@ const NOTATIONS: { pattern: string; usual: string }[] = [
   { pattern: `% (${PLAN}(?: vốn)?(?: được giao| giao)?|dân số) trở lên`, usual: '% trở lên $1' },
   // "Tỷ lệ bao phủ BHYT đạt 95% so với dân số"
   {
-    pattern: String.raw`% so với (?<=[Tt][ỷỉ] lệ [^;%\n]{3,120}% so với )(?=(?:tổng )?dân số[,;.])`,
+    pattern: String.raw`% so với (?=(?:tổng )?dân số[,;.])(?<=[Tt][ỷỉ] lệ [^;%\n]{3,120}% so với )`,
     usual: '% ',
   },
   // "Số bác sĩ đạt 11/vạn dân"
