@@ -1,6 +1,5 @@
 // Finds the phrases of the lists of synonyms in one pass over the text.
-import { findAll } from '../clause.ts';
-import { BEFORE_WORD, LOWER, UPPER } from '../letters.ts';
+import { characterTest, LOWER, SIGN_BEFORE_WORD, UPPER } from '../letters.ts';
 import type { Replacement } from '../spans.ts';
 import { AMOUNTS } from './amounts.ts';
 import { RANKS } from './ranks.ts';
@@ -32,38 +31,47 @@ const toEntries = (synonym: Synonym): Entry[] =>
       CASES.map((inCase) => ({ ...synonym, usual: inCase(synonym.usual), written: inCase(other) })),
     );
 
-/** Longest first. */
-const ENTRIES = [...TIMES, ...AMOUNTS, ...RANKS, ...STATEMENTS]
-  .flatMap(toEntries)
-  .sort((a, b) => b.written.length - a.written.length);
+/** The phrases as a tree of their letters; `entries` are those that end at a node. */
+type Node = { next: Map<number, Node>; entries: Entry[] };
 
-const firstWord = (words: string): string => words.split(' ', 1)[0] ?? '';
-const BY_FIRST_WORD = Map.groupBy(ENTRIES, ({ written }) => firstWord(written));
-
-/** One branch for each letter, which is several times faster than one for each phrase. */
-function toTree(phrases: readonly string[]): string {
-  const branches = [...Map.groupBy(phrases, (phrase) => phrase.charAt(0))]
-    .sort(([a], [b]) => b.length - a.length)
-    .map(
-      ([letter, rest]) => letter && letter.replace(/[$.]/, '\\$&') + toTree(rest.map((one) => one.slice(1))),
-    );
-  return branches.length > 1 ? `(?:${branches.join('|')})` : branches.join('');
+function toTree(entries: readonly Entry[]): Node {
+  const root: Node = { next: new Map(), entries: [] };
+  for (const entry of entries) {
+    let node = root;
+    for (const letter of entry.written) {
+      const next = node.next.get(letter.charCodeAt(0)) ?? { next: new Map(), entries: [] };
+      node.next.set(letter.charCodeAt(0), next);
+      node = next;
+    }
+    node.entries.push(entry);
+  }
+  return root;
 }
 
-const LETTER = new RegExp(`[${LOWER}${UPPER}\\d]`);
-const PHRASES = new RegExp(
-  `${BEFORE_WORD}(?=(${toTree(ENTRIES.map(({ written }) => written))})(?!${LETTER.source}))`,
-  'g',
-);
+const PHRASES = toTree([...TIMES, ...AMOUNTS, ...RANKS, ...STATEMENTS].flatMap(toEntries));
 
-function fits({ written, before, after }: Entry, text: string, start: number): boolean {
-  const end = start + written.length;
+const isLetter = characterTest(new RegExp(`[${LOWER}${UPPER}\\d]`));
+/** The second digit of "12 quý" starts no phrase. */
+const precedesWord = characterTest(new RegExp(`(?!\\d)${SIGN_BEFORE_WORD}`));
+
+function fits({ before, after }: Entry, text: string, start: number, end: number): boolean {
   return (
-    text.startsWith(written, start) &&
-    !LETTER.test(text.charAt(end)) &&
     after?.test(text.slice(end, end + CONTEXT).toLowerCase()) !== false &&
     before?.test(text.slice(Math.max(0, start - CONTEXT), start).toLowerCase()) !== false
   );
+}
+
+/** The longest phrase at `start` that fits its context. */
+function phraseAt(text: string, start: number): Entry | undefined {
+  let longest: Entry | undefined;
+  let node = PHRASES.next.get(text.charCodeAt(start));
+  for (let end = start + 1; node !== undefined; end++) {
+    const code = text.charCodeAt(end);
+    if (node.entries.length > 0 && !isLetter(code))
+      longest = node.entries.find((entry) => fits(entry, text, start, end)) ?? longest;
+    node = node.next.get(code);
+  }
+  return longest;
 }
 
 const IN_NAME = /(?<=\p{Lu}\p{Ll}{1,6} )\p{Lu}\p{Ll}/uy;
@@ -76,11 +84,9 @@ function endsName(text: string, start: number): boolean {
 
 export function findPhrases(text: string): Replacement[] {
   const found: Replacement[] = [];
-  for (const { 0: sign, 1: longest = '', index } of findAll(PHRASES, text)) {
-    const start = index + sign.length;
-    // The second digit of "12 quý" starts no phrase.
-    if (LETTER.test(sign)) continue;
-    const entry = BY_FIRST_WORD.get(firstWord(longest))?.find((one) => fits(one, text, start));
+  for (let start = 0; start < text.length; start++) {
+    if (start > 0 && !precedesWord(text.charCodeAt(start - 1))) continue;
+    const entry = phraseAt(text, start);
     if (entry && !endsName(text, start))
       found.push({ start, end: start + entry.written.length, text: entry.usual });
   }
