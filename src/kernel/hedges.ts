@@ -22,3 +22,18 @@ export const hedgeOf = ({ qualifier, approx }: Hedged): Hedge => {
   if (qualifier !== null) return BOUNDS[qualifier];
   return approx === null ? 'exact' : 'about';
 };
+
+const IN_DOCUMENT = ' (theo văn bản)';
+
+/** A value is a bare number, so its note keeps the word before it. */
+export const hedgeNote = ({
+  qualifier,
+  approx,
+}: { [K in keyof Hedged]?: Hedged[K] | undefined }): string | null => {
+  const word = approx ?? (qualifier === '<' ? 'dưới' : null);
+  return word && word + IN_DOCUMENT;
+};
+
+/** Whether a note says that the exact figure is smaller than the stored number. */
+export const isNotedBelow = (note: string | null | undefined): boolean =>
+  ['gần', 'xấp xỉ', 'dưới'].some((word) => note?.includes(word + IN_DOCUMENT));

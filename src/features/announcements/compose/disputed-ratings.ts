@@ -63,6 +63,12 @@ export const disputedRatings = ({ rows, results }: SnapshotContent): Block[] =>
     const result = results.find(({ targetId }) => targetId === row.targetId);
     if (result?.isForecast && result.issuedOn && isSameWords(row.result?.source, result.source))
       return todo(`${name} còn dùng số ước nêu ngày ${formatDay(result.issuedOn)}. Cập nhật số cuối năm`);
+    if (row.rating.isJustBelow)
+      return row.declared
+        ? []
+        : todo(
+            `${name} không tính là đạt, vì văn bản nêu chưa tới mức kế hoạch. Bổ sung số chính xác, hoặc ghi mức xếp loại`,
+          );
     if (row.band === 'met_or_exceeded' && isJustBelowPlan(row, result))
       return todo(`${name} tính là đạt, văn bản nêu chưa tới mức kế hoạch. Bổ sung số chính xác`);
     if (repeatsPlan(row, result))

@@ -184,8 +184,9 @@ export const asStated = ({ result, indicator }: ScorecardRow, stated?: YearResul
     : hedges;
 };
 
-/** "Gần 900" is stored as 900, so the scorecard rates it as having reached a plan of 900. */
+/** "Gần 900" against a plan of 900. Older snapshots, and values whose note was replaced, rate it as met. */
 export const isJustBelowPlan = (row: ScorecardRow, stated?: YearResult): boolean => {
+  if (row.rating.isJustBelow) return true;
   const { approx, qualifier } = asStated(row, stated);
   const plan = row.baselines.find(({ isRating }) => isRating);
   const isAtPlan = Number(plan?.value ?? plan?.valueMin) === Number(row.result?.value);

@@ -76,9 +76,13 @@ export const checkEdges = (edges: readonly Edge[]): FieldError[] => {
   return errors;
 };
 
-/** Without a ratio, a met target is in the band of met ones, and a missed target in a band of its own. */
+/**
+ * Without a ratio, a met target is in the band of met ones, one just below its plan in the next, and another missed
+ * target in a band of its own.
+ */
 export const placeInBand = (outcome: Outcome, edges: readonly Edge[]): Band => {
   if (outcome.outcome === 'no_data') return 'no_data';
+  if (outcome.isJustBelow) return edges[1]?.band ?? 'not_scored';
   if (outcome.score === null) return outcome.met ? 'met_or_exceeded' : 'not_scored';
   const score = decimal(outcome.score);
   const edge = edges.find(

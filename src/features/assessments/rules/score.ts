@@ -13,13 +13,20 @@ export type Rule = {
   params: { base?: string | null; tolerance?: string | null; steps?: string[] | null };
 };
 export type Plan = { value: string | null; valueMin: string | null; valueMax: string | null };
-export type Reported = { value: string | null; numerator: string | null; denominator: string | null };
+export type Reported = {
+  value: string | null;
+  numerator: string | null;
+  denominator: string | null;
+  /** The exact figure is a little nearer to zero: "gần 900", "giảm gần 2%". */
+  isBelowValue?: boolean | undefined;
+};
 export type Outcome = {
   outcome: 'scored' | 'not_scored_by_ratio' | 'no_data';
   score: string | null;
   met: boolean | null;
   difference: string | null;
   explanation: Words;
+  isJustBelow?: true | undefined;
 };
 
 type Reading = { score: Decimal | null; met: boolean };
@@ -120,9 +127,7 @@ const scoreCount = (rule: Rule, plan: Plan, result: Reported): Outcome => {
   );
 };
 
-/** Compares one result with one baseline. */
-export const scoreTarget = (rule: Rule, plan: Plan, result: Reported | null): Outcome => {
-  if (!result) return noData(explain.noFigure());
+const scoreExact = (rule: Rule, plan: Plan, result: Reported): Outcome => {
   if (
     rule.operator === 'complete' ||
     rule.operator === 'milestone' ||
@@ -140,13 +145,32 @@ export const scoreTarget = (rule: Rule, plan: Plan, result: Reported | null): Ou
   return finish(reading, reached.minus(bound), explain.level(rule, value, bound, reading));
 };
 
+const justBelow = (explanation: Words): Outcome => ({
+  ...finish({ met: false, score: null }, null, explanation),
+  isJustBelow: true,
+});
+
+/** Only decides a result that is exactly on its bound. */
+const A_LITTLE_LESS = '0.999999999';
+
+/** Compares one result with one baseline. */
+export const scoreTarget = (rule: Rule, plan: Plan, result: Reported | null): Outcome => {
+  if (!result) return noData(explain.noFigure());
+  const outcome = scoreExact(rule, plan, result);
+  if (!outcome.met || !result.isBelowValue || result.value === null) return outcome;
+  const less = { ...result, value: decimal(result.value).times(A_LITTLE_LESS).toFixed() };
+  return scoreExact(rule, plan, less).met ? outcome : justBelow(explain.justBelow(decimal(result.value)));
+};
+
 /** all_of: met when every part is met; scored like its weakest part; without data while any part has none. */
 export const scoreAllOf = (parts: readonly Outcome[]): Outcome => {
   const failed = parts.some((part) => part.met === false);
   if (parts.length === 0 || parts.some((part) => part.outcome === 'no_data'))
     return { ...noData(explain.partsMissing(parts)), met: failed ? false : null };
   const explanation = explain.parts(parts);
-  const noRatio = parts.some((part) => part.met === false && part.score === null);
+  const missed = parts.filter((part) => part.met === false && !part.isJustBelow);
+  if (failed && missed.length === 0) return justBelow(explanation);
+  const noRatio = missed.some((part) => part.score === null);
   const scores = parts.flatMap((part) => (part.score === null ? [] : [decimal(part.score)]));
   const score = noRatio || scores.length === 0 ? null : Decimal.min(...scores);
   return finish({ met: !failed, score }, null, explanation);

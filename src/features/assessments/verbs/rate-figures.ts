@@ -1,9 +1,10 @@
 // Rates the figures of units against their own plans, with the same scoring and bands as the targets of the whole
 // body.
-import type { DecimalString } from '../../../kernel/decimal.ts';
+import { type DecimalString, decimal } from '../../../kernel/decimal.ts';
 import type { FigureHow, MadeOf } from '../../../kernel/figures.ts';
+import { isNotedBelow } from '../../../kernel/hedges.ts';
 import type { Context } from '../../../store/context.ts';
-import { listOwing } from '../../indicators/index.ts';
+import { listBestValues, listOwing } from '../../indicators/index.ts';
 import { planKey, selectPlans } from '../../plans/index.ts';
 import type { AgainstPlan } from '../contract.ts';
 import { listDeclared } from '../queries/declared.ts';
@@ -16,6 +17,25 @@ type RatableFigure = {
   value: DecimalString | null;
   how: FigureHow;
   madeOf: MadeOf | null;
+};
+
+/** The keys of those that their documents state as "gần" their number. */
+const listBelowValue = async (
+  db: Context['db'],
+  figures: readonly RatableFigure[],
+  period: string,
+): Promise<Set<string>> => {
+  if (figures.length === 0) return new Set();
+  const values = await listBestValues(db, {
+    indicatorIds: [...new Set(figures.map(({ indicatorId }) => indicatorId))],
+    unitIds: [...new Set(figures.map(({ unitId }) => unitId))],
+    periods: [period],
+  });
+  return new Set(
+    values
+      .filter(({ note }) => isNotedBelow(note))
+      .map(({ unit, indicatorId }) => `${unit.id} ${indicatorId}`),
+  );
 };
 
 /** In the order of the figures; null where a unit has no plan for the indicator. */
@@ -47,6 +67,12 @@ export const rateFigures = async (
       })
     ).map(({ unitId, indicatorId, units }) => [`${unitId} ${indicatorId}`, units]),
   );
+  const isAtPlan = (figure: RatableFigure) =>
+    figure.how === 'own' &&
+    planOf(figure)?.baselines.some(({ value, valueMin, valueMax }) =>
+      [value, valueMin, valueMax].some((bound) => bound && figure.value && decimal(bound).eq(figure.value)),
+    );
+  const below = await listBelowValue(db, figures.filter(isAtPlan), period);
   return figures.map((figure) => {
     const plan = planOf(figure);
     if (!plan) return null;
@@ -57,6 +83,7 @@ export const rateFigures = async (
       denominator: null,
       madeOf: figure.madeOf,
       owing: owed,
+      isBelowValue: below.has(`${figure.unitId} ${figure.indicatorId}`),
     };
     const rated = rateWhole({ ...plan, result, parts: [] }, edges);
     const band = declared.get(plan.targetId ?? '') ?? rated.computedBand;

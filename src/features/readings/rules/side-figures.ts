@@ -2,12 +2,13 @@
 // with its rise. A side figure is a measure in such another form, with the id and position of that measure.
 import { type Decimal, type DecimalString, decimal, toDecimalString } from '../../../kernel/decimal.ts';
 import { formatDecimal } from '../../../kernel/format.ts';
+import { hedgeNote, isNotedBelow } from '../../../kernel/hedges.ts';
 import type { MeasureFact, SideForm } from '../contract.ts';
 import { inUnitOf, lastYearOf, percentOfPlan, stated, statedChange, statedGrowth } from './comparisons.ts';
 import { isGrowthFigure } from './growth.ts';
 import { rankName, shareOfPlanName } from './usual-form.ts';
 
-/** `note`: how it was computed, where the document does not print it. */
+/** `note`: how it was computed, where the document does not print it, or the word before it. */
 export type SideFigure = MeasureFact & { form: SideForm; note?: string | undefined };
 /** What other figures of the document say about a measure, in its unit. */
 export type Surroundings = { lastYear?: DecimalString | null; whole?: DecimalString | null };
@@ -37,6 +38,15 @@ const computed = (fact: Amount, value: Decimal, other: DecimalString, label: str
         note: `${COMPUTED}: ${formatDecimal(fact.value)} ${fact.unit}, ${label} ${formatDecimal(other)}`,
       };
 
+/** "900 tấn, tăng [gần] 10%" */
+const noteOfHedge = ({ relations }: MeasureFact, size: DecimalString): string | undefined => {
+  const hedged = relations.find(
+    ({ approx, value }) => approx && value && decimal(value).abs().eq(decimal(size).abs()),
+  );
+  const note = hedgeNote({ approx: hedged?.approx ?? null });
+  return note && isNotedBelow(note) ? note : undefined;
+};
+
 export const toSide = (
   fact: MeasureFact,
   form: SideForm,
@@ -53,7 +63,8 @@ export const toSide = (
     isAddition: null,
     marks: [],
   };
-  return [{ ...fact, ...plain, ...found, form, unit: '%', relations, ...more }];
+  const note = found.note ?? noteOfHedge(fact, found.value);
+  return [{ ...fact, ...plain, ...found, ...(note && { note }), form, unit: '%', relations, ...more }];
 };
 
 /** With the decimals of the document, where it prints the percentage too. */

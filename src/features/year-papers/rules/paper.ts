@@ -17,7 +17,7 @@ export type Reading = ResponseOf<typeof contract.getReading>;
 export type Figure = {
   readingId: string;
   /** With the decisions of the review. */
-  fact: MeasureFact;
+  fact: MeasureFact & { note?: string | undefined };
   /** Of a side figure. */
   form?: SideForm;
   /** As extracted. */

@@ -1,5 +1,6 @@
 // The result of the year from all documents: the latest figure of each target, rated against its plan.
 import { decimal } from '../../../kernel/decimal.ts';
+import { hedgeNote, isNotedBelow } from '../../../kernel/hedges.ts';
 import { DEFAULT_EDGES, type Edge, rateWhole } from '../../assessments/rules.ts';
 import type { YearColumn } from '../contract.ts';
 import type { Column } from './columns.ts';
@@ -59,11 +60,12 @@ export const rateColumn = (
   const reached =
     value ?? inUnit(column.direction === 'down' ? fact.valueMax : fact.valueMin, fact.unit, unit);
   if (!newest.isWhole || reached === null) return { ...shown, result, band: 'no_data' };
+  const isBelowValue = isNotedBelow(fact.note ?? hedgeNote(fact));
   const rated = rateWhole(
     {
       ...column,
       indicator: { direction: column.direction },
-      result: { value: reached, numerator: null, denominator: null, madeOf: null, owing: 0 },
+      result: { value: reached, numerator: null, denominator: null, madeOf: null, owing: 0, isBelowValue },
       parts: [],
     },
     edges,

@@ -3,6 +3,7 @@
 import type { Kind, Stated, Vintage } from '../../../../kernel/figures.ts';
 import { STATED_TYPES } from '../../../../kernel/figures.ts';
 import { formatDay, formatDecimal } from '../../../../kernel/format.ts';
+import { hedgeNote } from '../../../../kernel/hedges.ts';
 import { convertMeasure } from '../../../../kernel/measure.ts';
 import { itemAt } from '../../../../kernel/must-get.ts';
 import type { Words } from '../../../../kernel/problem.ts';
@@ -23,6 +24,7 @@ export type FigureToStore = Pick<
   | 'kind'
   | 'period'
   | 'countedTo'
+  | 'qualifier'
   | 'approx'
   | 'relations'
 > & {
@@ -54,6 +56,7 @@ export const toStore = (
   kind: one.fact.measureKind,
   period: one.period,
   countedTo: cutOffOf(one),
+  qualifier: one.fact.qualifier ?? null,
   approx: one.fact.approx ?? null,
   relations: one.fact.relations,
   indicator: one.indicator,
@@ -72,11 +75,14 @@ const statedOf = ({ relations }: FigureToStore): Stated[] =>
 const worseEnd = ({ valueMin, valueMax, indicator }: FigureToStore): string | null =>
   valueMin && valueMax ? (indicator.direction === 'down' ? valueMax : valueMin) : null;
 
-const noteOf = ({ value, valueMin, valueMax, unit, approx, countedTo }: FigureToStore): string | null => {
-  if (value && countedTo) return `Tính đến ngày ${formatDay(countedTo)} (theo văn bản)`;
-  if (value || !valueMin || !valueMax) return approx ? `${approx} (theo văn bản)` : null;
-  const range = `${formatDecimal(valueMin)} - ${formatDecimal(valueMax)} ${unit ?? ''}`.trim();
-  return `Văn bản nêu ${range}; ghi mức chắc chắn đạt được`;
+const noteOf = (figure: FigureToStore): string | null => {
+  const { value, valueMin, valueMax, unit, countedTo, note } = figure;
+  if (!value && valueMin && valueMax) {
+    const range = `${formatDecimal(valueMin)} - ${formatDecimal(valueMax)} ${unit ?? ''}`.trim();
+    return note ?? `Văn bản nêu ${range}; ghi mức chắc chắn đạt được`;
+  }
+  const cutOff = value && countedTo ? `Tính đến ngày ${formatDay(countedTo)} (theo văn bản)` : null;
+  return [note ?? cutOff, hedgeNote(figure)].filter(Boolean).join('; ') || null;
 };
 
 /** The figure in the indicator's unit, or why it cannot be converted; null where there is no figure. */
@@ -108,7 +114,7 @@ const entryOf = (figure: FigureToStore, value: string, defaultVintage: Vintage):
     numerator: ratio?.numerator,
     denominator: ratio?.denominator,
     stated: statedOf(figure).slice(0, 12),
-    note: figure.note ?? noteOf(figure),
+    note: noteOf(figure),
     reason: null,
     illustrative: false,
     source: figure.source,
