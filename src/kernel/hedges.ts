@@ -37,3 +37,6 @@ export const hedgeNote = ({
 /** Whether a note says that the exact figure is smaller than the stored number. */
 export const isNotedBelow = (note: string | null | undefined): boolean =>
   ['gần', 'xấp xỉ', 'dưới'].some((word) => note?.includes(word + IN_DOCUMENT));
+
+/** Of an estimate that is stored as a result, because only a result can replace an earlier one. */
+export const REVISION_NOTE = 'Số ước (theo văn bản), thay số tạm tính đã báo cáo trước đó';

@@ -1,10 +1,11 @@
 // Selects the result of a year from the figures stated in documents. Pure.
 
-import { type Decimal, decimal } from '../../kernel/decimal.ts';
+import { decimal } from '../../kernel/decimal.ts';
 import { convertMeasure } from '../../kernel/measure.ts';
 import { isResultKind } from '../../kernel/measure-kinds.ts';
 import { firstOf } from '../../kernel/must-get.ts';
 import { getPeriod, samePeriodBefore } from '../../kernel/period.ts';
+import { isRoundingOf, lastPlaceOf, SAME_FIGURE, type Worded } from '../../kernel/rounding.ts';
 import type { MeasureRelation, YearResult } from '../../kernel/stated.ts';
 import type { DocumentFigure } from './contract.ts';
 import { isCount } from './rules/count-subjects.ts';
@@ -12,18 +13,16 @@ import { findTooSmall } from './rules/flows.ts';
 import { isOneOrganisation } from './rules/organisations.ts';
 import { findOutliers } from './rules/outliers.ts';
 
+export { isRoundingOf };
+
 type Result = DocumentFigure & { kind: YearResult['kind'] };
 const isResult = (figure: DocumentFigure): figure is Result => isResultKind(figure.kind);
 
 const hasNumber = ({ value, valueMin, relations }: DocumentFigure): boolean =>
   value !== null || valueMin !== null || relations.length > 0;
 
-/** The relative difference up to which two figures of one subject are the same, if one is rounded. */
-const SAME_FIGURE = 0.02;
 /** A larger revision changes the growth and the share that were stated with the figure. */
 const SAME_UNROUNDED = 0.002;
-
-const lastPlaceOf = (round: Decimal): Decimal => decimal(10).pow(round.e - round.precision() + 1);
 
 /**
  * A comparison applies only to the figure with which it was stated, so it is not taken from a document with another
@@ -42,34 +41,6 @@ const agree = (a: DocumentFigure, b: DocumentFigure): boolean => {
   if (qualifier !== null && exact.lt(rough) !== qualifier.startsWith('<')) return false;
   const isRevised = rough === y && a.kind === 'actual' && b.kind === 'estimate';
   return !isRevised && off.lt(lastPlaceOf(rough)) && off.lte(x.abs().times(SAME_FIGURE));
-};
-
-/** "Hơn 1,5 triệu" can be further from its exact figure, because it says on which side that is. */
-const MOST_ROUNDED = 0.05;
-
-type Worded = Pick<DocumentFigure, 'value' | 'unit' | 'qualifier' | 'approx' | 'kind'>;
-
-/** "Gần 4.000 tấn" in a later article only repeats the 3.982,6 tấn of a report, and does not replace it. */
-export const isRoundingOf = (rough: Worded, exact: Worded): boolean => {
-  const isHedged = ({ qualifier, approx }: Worded) => qualifier !== null || approx !== null;
-  if (!rough.value || !rough.unit || !exact.value || !exact.unit) return false;
-  const converted = convertMeasure(exact.value, exact.unit, rough.unit);
-  if (converted === null) return false;
-  const [round, full] = [decimal(rough.value), decimal(converted)];
-  // An amount is counted again when the year closes, while "gần 8%" only quotes the estimated 7,88%.
-  const isQuotedRate = rough.unit === '%' && full.decimalPlaces() > 1;
-  const isLaterResult = exact.kind === 'estimate' && rough.kind === 'actual' && !isQuotedRate;
-  const off = full.minus(round);
-  // "30 vạn tấn" for 305.900 tấn is rounded whether or not it says so; 78.000 for 77.223 is another figure.
-  const isFarRounder = full.precision() - round.precision() >= 3 && off.gte(lastPlaceOf(round).div(-2));
-  if (!isFarRounder && (!isHedged(rough) || isHedged(exact) || isLaterResult)) return false;
-  const isOnItsSide = rough.qualifier === null || off.isNegative() === rough.qualifier.startsWith('<');
-  return (
-    isOnItsSide &&
-    full.precision() > round.precision() &&
-    off.abs().lt(lastPlaceOf(round)) &&
-    off.abs().lte(round.abs().times(rough.qualifier === null ? SAME_FIGURE : MOST_ROUNDED))
-  );
 };
 
 /** "Vượt mốc 50 nghìn tỷ đồng" is still said of an amount that is larger by this factor. */

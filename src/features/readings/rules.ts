@@ -15,6 +15,7 @@ export * from './rules/places.ts';
 export * from './rules/plans.ts';
 export * from './rules/reshape.ts';
 export * from './rules/review.ts';
+export { outlasts } from './rules/revisions.ts';
 export * from './rules/save-form.ts';
 export * from './rules/saved-fact.ts';
 export * from './rules/selection.ts';

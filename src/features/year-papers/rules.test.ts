@@ -296,7 +296,11 @@ describe('the table', () => {
   it('rates the year by its final figure, never by a part of it', () => {
     const [column] = columnsOfPaper(plan);
     const rated = (figures: readonly Figure[]) =>
-      rateColumn(column!, figures, { year: YEAR, isWaiting: false });
+      rateColumn(
+        column!,
+        figures.map((one) => ({ ...one, issuedOn: null, isSaved: false })),
+        { year: YEAR, isWaiting: false },
+      );
     expect(rated([quarter.figures[0]!])).toMatchObject({ band: 'no_data', result: { value: '40' } });
     expect(rated([quarter.figures[0]!, whole.figures[0]!])).toMatchObject({
       band: 'nearly_met',

@@ -24,7 +24,11 @@ export const countsToWrite = ({ rows, counts }: SnapshotContent): CountsToWrite 
   const hasEdge = rows.some(({ band, rating }) => band === 'over_80' && Number(rating?.score) === 80);
   return {
     total: rows.length,
-    kind: measuredRows(rows).some((row) => row.result?.vintage === 'estimate') ? 'estimate' : 'actual',
+    kind: measuredRows(rows).some(
+      ({ result }) => result?.kind === 'estimate' || result?.vintage === 'estimate',
+    )
+      ? 'estimate'
+      : 'actual',
     counts: counts.map(({ band, count }) => ({
       id: band,
       band,

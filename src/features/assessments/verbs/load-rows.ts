@@ -1,6 +1,6 @@
 // Loads the rows of a scorecard: targets with their results, current or as of a date, rated by a scheme.
 import { isPartial } from '../../../kernel/figures.ts';
-import { isNotedBelow } from '../../../kernel/hedges.ts';
+import { isNotedBelow, REVISION_NOTE } from '../../../kernel/hedges.ts';
 import { mustGet } from '../../../kernel/must-get.ts';
 import { getPeriod, samePeriodBefore } from '../../../kernel/period.ts';
 import type { Context } from '../../../store/context.ts';
@@ -118,7 +118,7 @@ const ofValue = (value: Value): Figure => ({
   denominator: value.denominator,
   period: value.period,
   kind: value.kind,
-  vintage: value.vintage,
+  vintage: value.vintage !== 'final' && value.note?.includes(REVISION_NOTE) ? 'estimate' : value.vintage,
   version: value.version,
   illustrative: value.illustrative,
   note: value.note,

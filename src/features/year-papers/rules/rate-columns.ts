@@ -2,14 +2,31 @@
 import { decimal } from '../../../kernel/decimal.ts';
 import { hedgeNote, isNotedBelow } from '../../../kernel/hedges.ts';
 import { DEFAULT_EDGES, type Edge, rateWhole } from '../../assessments/rules.ts';
+import { outlasts } from '../../readings/rules.ts';
 import type { YearColumn } from '../contract.ts';
 import type { Column } from './columns.ts';
 import { extentIn, type Figure, isPlan, toStated } from './paper.ts';
 import { inUnit } from './same-figure.ts';
 
-/** The last figure in document order; for parts of the year, the one that reaches furthest. */
-const newestOf = (figures: readonly Figure[], year: number): { figure: Figure; isWhole: boolean } | null => {
-  const whole = figures.findLast((one) => extentIn(one, year) === 'full');
+/** With the day of its document, and whether that is saved. */
+type Filed = Figure & { issuedOn: string | null; isSaved: boolean };
+
+const datedOf = ({ fact, period, issuedOn }: Filed) => {
+  const { value = null, unit = null, qualifier = null, approx = null, measureKind: kind } = fact;
+  return { value, unit, qualifier, approx, kind, period: period.code, issuedOn, source: fact };
+};
+
+/** The figure that saving in this order leaves as the result. */
+const currentOf = (figures: readonly Filed[]): Filed | undefined =>
+  figures.reduce<Filed | undefined>(
+    (known, later) =>
+      known && !later.state.isPreferred && outlasts(datedOf(known), datedOf(later)) ? known : later,
+    undefined,
+  );
+
+/** For parts of the year, the one that reaches furthest. */
+const newestOf = (figures: readonly Filed[], year: number): { figure: Filed; isWhole: boolean } | null => {
+  const whole = currentOf(figures.filter((one) => extentIn(one, year) === 'full'));
   if (whole) return { figure: whole, isWhole: true };
   const parts = figures.filter((one) => extentIn(one, year) === 'part' && one.period.fromMonth === 1);
   const reach = Math.max(...parts.map(({ period }) => period.toMonth));
@@ -25,7 +42,7 @@ const savedResult = ({ row }: Column): YearColumn['result'] =>
         valueMax: null,
         unit: row.indicator?.unit ?? null,
         period: row.result.period,
-        isEstimate: row.result.vintage === 'estimate',
+        isEstimate: row.result.kind === 'estimate' || row.result.vintage === 'estimate',
         share: null,
       }
     : null;
@@ -40,7 +57,7 @@ export const isPreferredResult = (column: Column, { state, fact }: Figure): bool
 /** `figures`: those that will be saved, in the order of the documents. */
 export const rateColumn = (
   column: Column,
-  figures: readonly Figure[],
+  figures: readonly Filed[],
   { year, edges = DEFAULT_EDGES, isWaiting }: { year: number; edges?: readonly Edge[]; isWaiting: boolean },
 ): YearColumn => {
   const newest = newestOf(
@@ -59,6 +76,12 @@ export const rateColumn = (
   // As when it is saved, a range is rated by its worse end.
   const reached =
     value ?? inUnit(column.direction === 'down' ? fact.valueMax : fact.valueMin, fact.unit, unit);
+  // Once its figures are saved, the page shows what the scorecard has, and so what a draft will state.
+  const isSettled = figures.every((one) => one.isSaved || isPlan(one) || extentIn(one, year) !== 'full');
+  if (row && saved?.value && saved.period === result.period && isSettled) {
+    const isSame = reached !== null && decimal(reached).eq(saved.value);
+    return { ...shown, result: isSame ? { ...result, isEstimate: saved.isEstimate } : saved, band: row.band };
+  }
   if (!newest.isWhole || reached === null) return { ...shown, result, band: 'no_data' };
   const isBelowValue = isNotedBelow(fact.note ?? hedgeNote(fact));
   const rated = rateWhole(

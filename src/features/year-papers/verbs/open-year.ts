@@ -110,8 +110,7 @@ const rateColumns = (
   const sorted = (['sides', 'figures'] as const).flatMap((which) =>
     papers.flatMap((paper) =>
       (paper[which] ?? []).map((figure) => ({
-        figure,
-        isSaved: paper.status === 'saved',
+        figure: { ...figure, issuedOn: paper.issuedOn, isSaved: paper.status === 'saved' },
         sort: sortFigure(paper, figure, { year, held, subjects }),
       })),
     ),
@@ -121,7 +120,7 @@ const rateColumns = (
     const waits = here.filter(({ sort }) => sort === 'wait').map(({ figure }) => extentIn(figure, year));
     const isWhole = here.some(({ sort }) => sort === 'full');
     const preferred = here.find(({ figure, sort }) => sort === 'full' && isPreferredResult(column, figure));
-    const rated = preferred ? here.filter((one) => one === preferred || !one.isSaved) : here;
+    const rated = preferred ? here.filter((one) => one === preferred || !one.figure.isSaved) : here;
     return rateColumn(
       column,
       rated.flatMap(({ figure, sort }) => (sort === 'part' || sort === 'full' ? [figure] : [])),

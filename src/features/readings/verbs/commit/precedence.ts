@@ -1,20 +1,17 @@
 // Decides between the results of a document and those already stored for the same period, by the dates of the
 // documents and not by the order of saving.
 import type { Vintage } from '../../../../kernel/figures.ts';
-import { convertMeasure } from '../../../../kernel/measure.ts';
+import { REVISION_NOTE } from '../../../../kernel/hedges.ts';
 import type { Context } from '../../../../store/context.ts';
-import { type DocumentFigure, isRoundingOf, listFigures } from '../../../document-figures/index.ts';
+import { isRoundingOf, listFigures } from '../../../document-figures/index.ts';
 import { SEES_ALL } from '../../../documents/index.ts';
 import { selectValues } from '../../../indicators/index.ts';
 import { listDocumentDates } from '../../queries/saved-documents.ts';
+import { type Dated, followsUndated, isNewer, revises, rounds } from '../../rules/revisions.ts';
 import { isComputed, isGrowthFigure } from '../../rules.ts';
 import type { Linked } from './subjects.ts';
 import { type FigureToStore, toStore } from './values.ts';
 
-type Dated = Pick<
-  DocumentFigure,
-  'value' | 'unit' | 'qualifier' | 'approx' | 'kind' | 'period' | 'issuedOn'
-> & { source: { text?: string | null } };
 type Known = Dated & { cell: string; savedAt: string; note?: string | null };
 /** With what a side figure adds. `keepsKind`: as an estimate, it revises no result. */
 type Result = Linked & { note?: string | undefined; keepsKind?: boolean };
@@ -24,50 +21,13 @@ const datedOf = ({ fact, period }: Linked, issuedOn: string | null): Dated => {
   return { value, unit, qualifier, approx, kind, period, issuedOn, source: fact };
 };
 
-/** An estimate in an article without a date was made before the last day of its year. */
-const latestDay = ({ issuedOn, kind, period, source }: Dated): string | null =>
-  issuedOn ??
-  (kind === 'estimate' && period.length === 4 && !source.text?.includes('\t') ? `${period}-12-30` : null);
-
-const isNewer = (a: Dated, b: Dated): boolean =>
-  a.issuedOn !== null && a.issuedOn > (latestDay(b) ?? a.issuedOn);
-
-/** "Trên 21.238 tỷ đồng" leaves room for a higher figure. */
-const raisesBound = (estimate: Dated, { qualifier, value, unit }: Dated): boolean =>
-  qualifier === '>' &&
-  Number(convertMeasure(estimate.value ?? '0', estimate.unit ?? '', unit ?? '')) > Number(value);
-
-/** A result stated before its year is over, or only as a lower bound, is open to revision, even by an estimate. */
-const revises = (estimate: Dated, result: Dated): boolean =>
-  estimate.kind === 'estimate' &&
-  result.kind === 'actual' &&
-  (result.issuedOn?.startsWith(`${result.period}-`) === true || raisesBound(estimate, result)) &&
-  isNewer(estimate, result) &&
-  estimate.value !== result.value;
-
-/**
- * An article without a date is as old as the time it was saved, so an estimate of the year's end that follows it is
- * newer. The head of a table says what its figures are, and they stay.
- */
-const followsUndated = (estimate: Dated, result: Dated): boolean =>
-  estimate.kind === 'estimate' &&
-  result.issuedOn === null &&
-  result.source.text?.includes('\t') !== true &&
-  (estimate.issuedOn ?? '') >= `${estimate.period}-12` &&
-  estimate.value !== result.value;
-
 /** An estimate and a result are stored side by side, so otherwise only figures of the same kind compete. */
 const replaces = (known: Dated, own: Dated): boolean =>
   (known.kind === own.kind ? isNewer(known, own) : revises(known, own)) && !isRoundingOf(known, own);
 
-const rounds = (own: Dated, known: Dated): boolean =>
-  (own.qualifier ?? own.approx) !== null && isRoundingOf(own, known);
-
 /** Where the dates do not decide, a figure that was saved later has taken its place. */
 const hasFollowed = (later: Dated, own: Dated): boolean =>
   !isNewer(own, later) && !rounds(later, own) && (later.kind === own.kind || followsUndated(later, own));
-
-const REVISION_NOTE = 'Số ước (theo văn bản), thay số tạm tính đã báo cáo trước đó';
 
 /** `savedAt`: of a document that is saved already. */
 export type Saving = { documentId: string; issuedOn: string | null; vintage: Vintage; savedAt?: string };

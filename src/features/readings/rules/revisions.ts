@@ -1,0 +1,52 @@
+// When the figure of one document takes the place of another's.
+import { convertMeasure } from '../../../kernel/measure.ts';
+import { isRoundingOf } from '../../../kernel/rounding.ts';
+import type { DocumentFigure } from '../../document-figures/contract.ts';
+
+export type Dated = Pick<
+  DocumentFigure,
+  'value' | 'unit' | 'qualifier' | 'approx' | 'kind' | 'period' | 'issuedOn'
+> & { source: { text?: string | null } };
+
+/** An estimate in an article without a date was made before the last day of its year. */
+const latestDay = ({ issuedOn, kind, period, source }: Dated): string | null =>
+  issuedOn ??
+  (kind === 'estimate' && period.length === 4 && !source.text?.includes('\t') ? `${period}-12-30` : null);
+
+export const isNewer = (a: Dated, b: Dated): boolean =>
+  a.issuedOn !== null && a.issuedOn > (latestDay(b) ?? a.issuedOn);
+
+/** "Trên 21.238 tỷ đồng" leaves room for a higher figure. */
+const raisesBound = (estimate: Dated, { qualifier, value, unit }: Dated): boolean =>
+  qualifier === '>' &&
+  Number(convertMeasure(estimate.value ?? '0', estimate.unit ?? '', unit ?? '')) > Number(value);
+
+/** A result stated before its year is over, or only as a lower bound, is open to revision, even by an estimate. */
+export const revises = (estimate: Dated, result: Dated): boolean =>
+  estimate.kind === 'estimate' &&
+  result.kind === 'actual' &&
+  (result.issuedOn?.startsWith(`${result.period}-`) === true || raisesBound(estimate, result)) &&
+  isNewer(estimate, result) &&
+  estimate.value !== result.value;
+
+/**
+ * An article without a date is as old as the time it was saved, so an estimate of the year's end that follows it is
+ * newer. The head of a table says what its figures are, and they stay.
+ */
+export const followsUndated = (estimate: Dated, result: Dated): boolean =>
+  estimate.kind === 'estimate' &&
+  result.issuedOn === null &&
+  result.source.text?.includes('\t') !== true &&
+  (estimate.issuedOn ?? '') >= `${estimate.period}-12` &&
+  estimate.value !== result.value;
+
+export const rounds = (own: Dated, known: Dated): boolean =>
+  (own.qualifier ?? own.approx) !== null && isRoundingOf(own, known);
+
+/** Whether a figure stays the result of its period when a later one is saved. */
+export const outlasts = (known: Dated, later: Dated): boolean =>
+  rounds(later, known) ||
+  (known.kind === 'actual' &&
+    later.kind === 'estimate' &&
+    !revises(later, known) &&
+    !followsUndated(later, known));

@@ -1,0 +1,50 @@
+// An estimate that follows a result, on the page of the year, in the scorecard and in the draft.
+import { expect, it } from 'vitest';
+import { openSharedApp } from '../../../test/harness/index.ts';
+import { adoptTargets, composeDraft, must } from '../../../test/harness/read-documents.ts';
+import { startReading } from '../../../test/harness/reading.ts';
+import { plainText } from '../announcements/rules.ts';
+import { contract as assessments } from '../assessments/contract.ts';
+import { contract as indicators } from '../indicators/contract.ts';
+import { contract } from './contract.ts';
+
+const { newWorld } = await openSharedApp();
+
+it('calls the same figures estimates before saving, after it and in the draft', async () => {
+  const world = await newWorld();
+  await adoptTargets(world, [
+    'Thu ngân sách 5.000 tỷ đồng',
+    'Xuất khẩu 900 triệu USD',
+    'Sản lượng lúa 50.000 tấn',
+  ]);
+  for (const [day, text] of [
+    ['5 tháng 12 năm 2024', 'Thu ngân sách đạt 5.100 tỷ đồng. Xuất khẩu đạt 950 triệu USD.'],
+    ['5 tháng 1 năm 2025', 'Sản lượng lúa đạt 50.400 tấn.'],
+    [
+      '20 tháng 1 năm 2025',
+      'Thu ngân sách ước đạt 5.200 tỷ đồng. Xuất khẩu ước đạt 950 triệu USD. Sản lượng lúa ước đạt 49.900 tấn.',
+    ],
+  ])
+    await startReading(world, `Ngày ${day}\nBÁO CÁO\nKết quả năm 2024\n\n${text}`);
+  const list = async () => must(await world.call('nga', contract.listYearPapers, { year: 2024 }));
+  const listResults = async () =>
+    (await list()).columns.map(({ result }) => `${result?.isEstimate ? 'ước ' : ''}${result?.value}`);
+  expect(await listResults()).toEqual(['ước 5200', '950', '50400']);
+
+  const papers = (await list()).papers
+    .filter(({ status }) => status === 'draft')
+    .map(({ readingId, revision }) => ({ readingId, expectedRevision: revision }));
+  must(await world.call('nga', contract.saveYearPapers, { year: 2024, papers, adoptedOn: null }));
+  expect(await listResults()).toEqual(['ước 5200', '950', '50400']);
+  const text = plainText((await composeDraft(world)).content);
+  expect(text).toMatch(/ngân sách ước \D+5\.200/u);
+  expect(text).toMatch(/khẩu (?:đạt|thực hiện) 950/u);
+  expect(text).toMatch(/lúa đạt 50\.400/u);
+
+  const { rows } = must(await world.call('nga', assessments.getOverview, { year: 2024 }));
+  expect(rows[0]?.result?.vintage).toBe('estimate');
+  const cell = { indicatorId: rows[0]!.indicator!.id, unitId: world.unit.TINH, period: '2024' };
+  const values = [{ ...cell, kind: 'actual', vintage: 'final', value: '5230' } as const];
+  must(await world.call('nga', indicators.reportValues, { values }));
+  expect(await listResults()).toEqual(['5230', '950', '50400']);
+});
