@@ -75,6 +75,17 @@ export const findLayoutFaults = (page: Page): Promise<string[]> =>
       )
         faults.push(`cut off: ${nameOf(element)}`);
 
+    const search = document.querySelector<HTMLInputElement>('header.top .search input');
+    const canvas = document.createElement('canvas').getContext('2d');
+    if (search && canvas) {
+      const { fontSize, fontFamily, paddingLeft, paddingRight } = getComputedStyle(search);
+      canvas.font = `${fontSize} ${fontFamily}`;
+      const room = search.clientWidth - Number.parseFloat(paddingLeft) - Number.parseFloat(paddingRight);
+      // On a phone the short hint replaces the long one a moment after a resize.
+      if (innerWidth > 760 && canvas.measureText(search.placeholder).width > room)
+        faults.push(`cut off: hint "${search.placeholder}"`);
+    }
+
     if (innerWidth < 1024)
       for (const element of document.querySelectorAll(
         '#main .mantine-Button-root, #main .pick, header.top button, .tab-bar *',

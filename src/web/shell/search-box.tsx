@@ -1,5 +1,6 @@
 // The global search by name, focused with "/".
 
+import { useMediaQuery } from '@mantine/hooks';
 import { useNavigate } from '@tanstack/react-router';
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { RECORDS } from '../../features/records.ts';
@@ -22,6 +23,7 @@ export function SearchBox() {
   const [at, setAt] = useState(0);
   const [open, setOpen] = useState(false);
   const { choices: hits, isSearching } = useChoices(text.trim());
+  const isPhone = useMediaQuery('(max-width:760px)', false, { getInitialValueInEffect: false });
   useSlashKey(input);
   const go = (hit: Choice) => {
     setOpen(false);
@@ -52,7 +54,7 @@ export function SearchBox() {
         aria-controls="found"
         aria-activedescendant={shown && hits[at] ? `found-${at}` : undefined}
         aria-autocomplete="list"
-        placeholder={t('search')}
+        placeholder={t(isPhone ? 'searchShort' : 'search')}
         value={text}
         onChange={(event) => {
           setText(event.currentTarget.value);
@@ -62,7 +64,7 @@ export function SearchBox() {
         onFocus={() => setOpen(true)}
         onKeyDown={onKeyDown}
       />
-      <span className="kbd wide" aria-hidden="true">
+      <span className="kbd" aria-hidden="true">
         /
       </span>
       {shown && (
