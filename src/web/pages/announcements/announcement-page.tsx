@@ -54,10 +54,6 @@ function Page({ loaded }: { loaded: Announcement }) {
   return (
     <>
       <Head work={work} onPublish={() => setOpen('publish')} />
-      <div className="save-row">
-        <SaveLine work={work} />
-        {mayWrite && <DraftHistory work={work} />}
-      </div>
       <ApprovalNote kind="announcement" recordId={server.id} />
       {server.hasUnpublished && <UnsavedNote period={server.snapshot.period} />}
       {mayWrite && <DraftUpdates work={work} />}
@@ -118,17 +114,21 @@ function Head({ work, onPublish }: { work: WorkingCopy; onPublish: () => void })
       way={<Link to="/announcements">{t('title')}</Link>}
       title={copy.title || t('title')}
       under={
-        <>
-          <StateTag head={server} />
-          {server.conference && (
-            <>
-              {' · '}
-              <Link to="/conferences/$id" params={{ id: server.conference.id }}>
-                {server.conference.title}
-              </Link>
-            </>
-          )}
-        </>
+        <div className="draft-state">
+          <span>
+            <StateTag head={server} />
+            {server.conference && (
+              <>
+                {' · '}
+                <Link to="/conferences/$id" params={{ id: server.conference.id }}>
+                  {server.conference.title}
+                </Link>
+              </>
+            )}
+          </span>
+          {may('announcements.write') && <DraftHistory work={work} />}
+          <SaveLine work={work} />
+        </div>
       }
       actions={
         <>

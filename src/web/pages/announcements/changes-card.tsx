@@ -22,7 +22,7 @@ export function ChangesCard({ work, mayWrite, onReview }: Props) {
   };
   return (
     <section className="card pad stack tight">
-      <h2>{t('changes')}</h2>
+      <h2>{t(server.changes.length ? 'changes' : 'unchanged')}</h2>
       {server.changes.length === 0 ? (
         <p className="muted">{t('changesNone')}</p>
       ) : (

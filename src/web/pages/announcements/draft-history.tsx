@@ -24,9 +24,9 @@ export function DraftHistory({ work }: Pick<Props, 'work'>) {
   const close = () => setOpened(false);
   return (
     <>
-      <Button variant="default" size="compact-sm" onClick={() => setOpened(true)}>
+      <button type="button" className="linkish" onClick={() => setOpened(true)}>
         {t('history')}
-      </Button>
+      </button>
       <Dialog opened={opened} onClose={close} title={t('historyTitle')} size={960}>
         <Await query={query}>
           {({ revisions: [newest, ...older] }) =>

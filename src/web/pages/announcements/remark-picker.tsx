@@ -9,7 +9,7 @@ import { PassageQuote } from '../../components/passage-quote.tsx';
 import { Await } from '../../components/states.tsx';
 import { useWords } from '../../i18n.ts';
 import { useRead } from '../../use-endpoint.ts';
-import { moveFocus } from './move-focus.ts';
+import { focusInDialog, moveFocus } from './move-focus.ts';
 import { words } from './remark-words.ts';
 import type { WorkingCopy } from './use-working-copy.ts';
 
@@ -47,7 +47,9 @@ function Remarks({ remarks, work, onClose }: Props & { remarks: readonly Remark[
     <>
       <TextInput
         label={t('search')}
+        ref={focusInDialog}
         data-autofocus
+        onKeyDown={moveFocus}
         value={search}
         onChange={(event) => setSearch(event.currentTarget.value)}
       />

@@ -1,5 +1,5 @@
 // Which results of the year the text states: each is a sentence that Space sets in or takes out.
-import { TextInput } from '@mantine/core';
+import { Button, TextInput } from '@mantine/core';
 import { useMemo, useState } from 'react';
 import {
   type Content,
@@ -22,7 +22,7 @@ import { sourceAddress } from '../../components/source-link.tsx';
 import { Await } from '../../components/states.tsx';
 import { useLang, useWords } from '../../i18n.ts';
 import { useRead } from '../../use-endpoint.ts';
-import { moveFocus } from './move-focus.ts';
+import { focusInDialog, moveFocus } from './move-focus.ts';
 import { words } from './words.ts';
 
 type Props = {
@@ -40,13 +40,13 @@ export function ResultPicker({ announcementId, opened, onClose, ...text }: Props
   return (
     <Dialog opened={opened} onClose={onClose} title={t('chooseResults')} size={860}>
       <Await query={query}>
-        {({ results }) => <Results results={results} origins={origins.data} {...text} />}
+        {({ results }) => <Results results={results} origins={origins.data} onClose={onClose} {...text} />}
       </Await>
     </Dialog>
   );
 }
 
-type ResultsProps = Pick<Props, 'content' | 'onChange'> & {
+type ResultsProps = Pick<Props, 'content' | 'onChange' | 'onClose'> & {
   results: readonly ResultItem[];
   origins: Origins | undefined;
 };
@@ -58,17 +58,24 @@ const quoteFinder = ({ facts, quotes }: Origins = { facts: [], quotes: [] }) => 
     [...new Set(factIds.flatMap((id) => indexes.get(id) ?? []))].flatMap((at) => quotes[at] ?? []);
 };
 
-function Results({ results, origins, content, onChange }: ResultsProps) {
+function Results({ results, origins, content, onChange, onClose }: ResultsProps) {
   const t = useWords(words);
   const lang = useLang();
   const [search, setSearch] = useState('');
+  // Set when the filter is switched on, so that a result stays in the list after it was added.
+  const [unusedKeys, setUnusedKeys] = useState<ReadonlySet<string> | null>(null);
+  const [hidesQuotes, setHidesQuotes] = useState(false);
   const found = useMemo(() => {
     const parts = fold(search).split(/\s+/).filter(Boolean);
-    return results.filter(({ runs }) => parts.every((part) => fold(textOf(runs)).includes(part)));
-  }, [results, search]);
+    return results.filter(
+      ({ key, runs }) =>
+        (unusedKeys?.has(key) ?? true) && parts.every((part) => fold(textOf(runs)).includes(part)),
+    );
+  }, [results, search, unusedKeys]);
   const quotesOf = useMemo(() => quoteFinder(origins), [origins]);
   const runs = listRuns(content);
   const isIn = ({ factIds }: ResultItem) => holdsResult(runs, factIds);
+  const unused = results.filter((result) => !isIn(result));
   const toggle = (result: ResultItem) =>
     onChange(
       isIn(result) ? removeOnlyResult(content, result.factIds, results) : addResult(content, result, results),
@@ -76,14 +83,27 @@ function Results({ results, origins, content, onChange }: ResultsProps) {
   return (
     <>
       <p className="muted">
-        {t('chooseResultsHint', { in: results.filter(isIn).length, all: results.length })}
+        {t('chooseResultsHint', { in: results.length - unused.length, all: results.length })}
       </p>
       <TextInput
         label={t('searchResults')}
+        ref={focusInDialog}
         data-autofocus
+        onKeyDown={moveFocus}
         value={search}
         onChange={(event) => setSearch(event.currentTarget.value)}
       />
+      <div className="row result-filters">
+        <Toggle
+          isOn={unusedKeys !== null}
+          onChange={(isOn) => setUnusedKeys(isOn ? new Set(unused.map(({ key }) => key)) : null)}
+        >
+          {t('onlyUnused', { count: unused.length })}
+        </Toggle>
+        <Toggle isOn={hidesQuotes} onChange={setHidesQuotes}>
+          {t('hideQuotes')}
+        </Toggle>
+      </div>
       {!found.length && <p className="muted">{t('noResults')}</p>}
       <fieldset className="results" onKeyDown={moveFocus} aria-label={t('chooseResults')}>
         {AREAS.map((area) => {
@@ -98,9 +118,10 @@ function Results({ results, origins, content, onChange }: ResultsProps) {
                       <input type="checkbox" checked={isIn(result)} onChange={() => toggle(result)} />
                       <span>{textOf(result.runs)}</span>
                     </label>
-                    {quotesOf(result).map((quote) => (
-                      <PassageQuote key={sourceAddress(quote.source)} {...quote} />
-                    ))}
+                    {!hidesQuotes &&
+                      quotesOf(result).map((quote) => (
+                        <PassageQuote key={sourceAddress(quote.source)} {...quote} />
+                      ))}
                   </div>
                 ))}
               </fieldset>
@@ -108,6 +129,26 @@ function Results({ results, origins, content, onChange }: ResultsProps) {
           );
         })}
       </fieldset>
+      <div className="update-actions">
+        <div className="row">
+          <Button onClick={onClose}>{t('resultsDone', { count: results.length - unused.length })}</Button>
+        </div>
+      </div>
     </>
+  );
+}
+
+type ToggleProps = { isOn: boolean; onChange: (isOn: boolean) => void; children: React.ReactNode };
+
+function Toggle({ isOn, onChange, children }: ToggleProps) {
+  return (
+    <button
+      type="button"
+      className={isOn ? 'pick on' : 'pick'}
+      aria-pressed={isOn}
+      onClick={() => onChange(!isOn)}
+    >
+      {children}
+    </button>
   );
 }
