@@ -7,7 +7,7 @@ import { contract as yearPapers } from '../../src/features/year-papers/contract.
 import { PROBABLE_LINK } from '../linking/probable-link.ts';
 import { expectAccessible, expectAccessibleAtBothSizes } from './accessible.ts';
 import { call, confirm, expectUsable, press } from './actions.ts';
-import { startApp, type TestApp, WIDE } from './app.ts';
+import { PHONE, startApp, type TestApp, WIDE } from './app.ts';
 import { foundBody, PAPERS } from './empty-body.ts';
 
 let app: TestApp;
@@ -33,8 +33,13 @@ it('reads all documents of a year, asks one question, and fills the overview', a
     await button('Lưu 2 chỉ tiêu, 5 số').waitFor();
     await expectAccessibleAtBothSizes(page);
 
+    const adoption = page.locator('.question:focus', { hasText: 'đã được thông qua chưa' });
+    await button('Đến câu hỏi').click();
+    await adoption.waitFor();
     await button('Dùng 2.310 tỷ đồng').click();
     await page.getByText('Không số nào bị giữ lại').waitFor();
+    await adoption.waitFor();
+    await page.locator('.year-targets li', { hasText: 'xuất khẩu' }).getByText('Xấp xỉ đạt').waitFor();
     await button('Đã thông qua').click();
     await page.getByLabel('Ngày thông qua').fill('09/12/2022');
     await page.keyboard.press('Tab');
@@ -128,8 +133,25 @@ it('links a result by hand, drafts without a conference, and corrects a number f
     await expectAccessible(page);
     await press(origin, 'Bỏ câu này');
     await text.getByText('8.400 tấn').waitFor({ state: 'detached' });
-    await page.getByText(/^Đã lưu lúc/).waitFor();
+    await page
+      .locator('.head', { hasText: 'Lịch sử' })
+      .getByText(/^Đã lưu lúc/)
+      .waitFor();
     const draft = page.url();
+
+    await press(page, 'Chọn kết quả');
+    await page.locator('[role=dialog] input:focus').waitFor();
+    await press(page, 'Chưa nêu (1)');
+    await page.getByRole('dialog').locator('.passage').waitFor();
+    await press(page, 'Ẩn đoạn nguồn');
+    expect(await page.getByRole('dialog').locator('.passage').count()).toBe(0);
+    await page.getByLabel('Tìm kết quả').press('ArrowDown');
+    await page.keyboard.press('Space');
+    await text.getByText('8.400 tấn').waitFor();
+    await page.keyboard.press('Space');
+    await text.getByText('8.400 tấn').waitFor({ state: 'detached' });
+    await confirm(page, 'Xong (3 kết quả trong bài)');
+    await page.getByText(/^Đã lưu lúc/).waitFor();
 
     await text.getByText('870 triệu USD').click();
     await page.goto((await origin.getByRole('link').getAttribute('href')) ?? '');
@@ -246,7 +268,7 @@ it('asks whether a figure of another name is the result of a target, and links i
   });
 });
 
-it('leaves out the doubtful details together, and takes that back', async () => {
+it('leaves out the doubtful details together, takes that back, and decides one in its document', async () => {
   await app.withPage('vanphong', WIDE, async (page) => {
     const details =
       'Tai nạn giao thông xảy ra 87 vụ, làm chết 41 người, bị thương 56 người.\nCử 214 đồng chí.\n';
@@ -263,10 +285,23 @@ it('leaves out the doubtful details together, and takes that back', async () => 
     await expectUsable(page);
     await press(page, /^Bỏ \d+ số còn lại/);
     await heading.waitFor({ state: 'detached' });
+    const { width, height } = page.viewportSize()!;
+    await page.setViewportSize({ width: PHONE, height });
+    const toast = await page.getByRole('alert').filter({ hasText: 'Đã bỏ' }).boundingBox();
+    expect(toast!.y + toast!.height).toBeLessThanOrEqual((await page.locator('.save-all').boundingBox())!.y);
+    await page.setViewportSize({ width, height });
     const { total } = await call(page, yearPapers.listYearPapers, { year: 2010 });
     expect(total).toMatchObject({ targets: 2, waiting: 0 });
     await press(page, 'Hoàn tác');
     await heading.waitFor();
+
+    const question = page.locator('.question', { hasText: '214' });
+    await question.getByRole('link', { name: 'Sửa trong văn bản' }).click();
+    await page.locator('[data-card]:focus-within', { hasText: '214' }).waitFor();
+    await page.keyboard.press('x');
+    await page.getByRole('link', { name: 'Quay lại' }).click();
+    await page.getByText('Đã trả lời 1 câu').waitFor();
+    expect(await question.count()).toBe(0);
   });
 });
 
@@ -331,6 +366,7 @@ it('counts an item with two figures as one target, edits a part, and splits it a
     await page.getByText('nghị quyết sẽ có 3 chỉ tiêu').waitFor();
     await item.uncheck();
     await page.getByRole('button', { name: /^Lưu 4 chỉ tiêu/ }).waitFor();
+    await page.getByText('văn bản nêu 3 chỉ tiêu', { exact: true }).waitFor();
     await expectUsable(page);
     await item.check();
     await press(page, /^Lưu 3 chỉ tiêu/);

@@ -12,6 +12,7 @@ import { EditDialog } from './edit-dialog.tsx';
 import { FactsPane } from './facts-pane.tsx';
 import { KeysDialog } from './keys-dialog.tsx';
 import { LinkDialog } from './link-dialog.tsx';
+import { readingRoute } from './routes.tsx';
 import { SaveForm } from './save-dialog.tsx';
 import { SaveMark } from './save-mark.tsx';
 import { ScanPane } from './scan-pane.tsx';
@@ -30,7 +31,8 @@ export function ReviewDesk({ reading }: { reading: Reading }) {
   const work = useReview(reading);
   const { review, saved, flush } = work;
   const names = useNames(reading, review);
-  const selection = useFactSelection(review);
+  const { fact: firstId, from } = readingRoute.useSearch();
+  const selection = useFactSelection(review, firstId);
   const [open, setOpen] = useState<OpenDialog>(null);
   const actions = useFactActions({ reading, work, names: names.names, selection, onOpen: setOpen });
   const tally = useMemo(() => tallyOf(review, reading, names.names), [review, reading, names.names]);
@@ -72,8 +74,8 @@ export function ReviewDesk({ reading }: { reading: Reading }) {
           {reading.fileName}
         </h1>
         <SaveMark saved={saved} />
-        <LinkButton variant="default" to="/readings">
-          {t('later')}
+        <LinkButton variant="default" to={from === 'year' ? '/readings/year' : '/readings'}>
+          {t(from === 'year' ? 'backToYear' : 'later')}
         </LinkButton>
         <Button onClick={() => setOpen({ what: 'save' })}>{t('take', { count: tally.included })}</Button>
       </div>

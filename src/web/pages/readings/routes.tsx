@@ -10,6 +10,11 @@ const readingsRoute = createRoute({
 export const readingRoute = createRoute({
   getParentRoute: () => shellRoute,
   path: '/readings/$id',
+  // `fact` is selected first; `from` names the page to return to.
+  validateSearch: (search: Record<string, unknown>): { fact?: string; from?: 'year' } => ({
+    ...(typeof search.fact === 'string' && { fact: search.fact }),
+    ...(search.from === 'year' && { from: 'year' }),
+  }),
   component: lazyRouteComponent(() => import('./review-page.tsx'), 'ReviewPage'),
 });
 

@@ -1,5 +1,5 @@
 // The list of facts that is shown and the selected fact.
-import { useCallback, useMemo, useState } from 'react';
+import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { KINDS_OF_TAB, listFacts, listTab, type Review } from '../../../features/readings/rules.ts';
 import { type ReviewTab, TABS } from './facts-pane.tsx';
 
@@ -12,7 +12,7 @@ const focusCard = (id: string): void => {
   card?.scrollIntoView({ block: 'nearest' });
 };
 
-export const useFactSelection = (review: Review) => {
+export const useFactSelection = (review: Review, firstId?: string) => {
   const [tab, setTab] = useState<ReviewTab>('measures');
   const [wanted, setWanted] = useState(() => firstOf(review, 'measures'));
   const facts = useMemo(() => listFacts(review), [review]);
@@ -36,6 +36,11 @@ export const useFactSelection = (review: Review) => {
     },
     [byId, select],
   );
+  const first = useRef(firstId);
+  useEffect(() => {
+    if (first.current !== undefined) showFact(first.current);
+    first.current = undefined;
+  }, [showFact]);
   return {
     tab,
     facts,

@@ -10,6 +10,7 @@ import {
   startReview,
   unsavedDecisions,
 } from '../../../features/readings/rules.ts';
+import { contract as yearPapers } from '../../../features/year-papers/contract.ts';
 import type { ResponseOf } from '../../../kernel/endpoint.ts';
 import { ApiProblem } from '../../api-problem.ts';
 import { call } from '../../client.ts';
@@ -77,6 +78,20 @@ export const useReview = (reading: Reading) => {
   }, [id]);
 
   useEffect(() => storeUnsaved(id, review), [id, review]);
+
+  // Leaving cancels the delayed save below, and the page of the year shows the same decisions.
+  useEffect(
+    () => () => {
+      flush()
+        .then(() => {
+          storeUnsaved(id, latest.current);
+          return queries.invalidateQueries({ queryKey: [yearPapers.listYearPapers.path] });
+        })
+        // They stay in the browser's storage until the reading is opened again.
+        .catch(() => null);
+    },
+    [id, flush, queries],
+  );
 
   useEffect(() => {
     if (!waiting) return;

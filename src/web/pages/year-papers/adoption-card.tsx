@@ -21,10 +21,16 @@ export function AdoptionCard({ year, issuedOn, answer, onChange }: Adoption) {
   const t = useWords(words);
   const choose = (isAdopted: boolean) =>
     onChange(answer?.isAdopted === isAdopted ? null : { isAdopted, day: answer?.day ?? issuedOn ?? '' });
+  const isOpen = answer === null || (answer.isAdopted && answer.day === '');
   return (
-    <li className="card question">
+    <li
+      className="card question"
+      aria-labelledby="ask-adoption"
+      tabIndex={-1}
+      data-open={isOpen || undefined}
+    >
       <p className="over small muted">{t('adoptOver')}</p>
-      <h3>{t('adoptAsk', { year })}</h3>
+      <h3 id="ask-adoption">{t('adoptAsk', { year })}</h3>
       <p className="small muted">{t('adoptWhy')}</p>
       <div className="row answers">
         {([true, false] as const).map((isAdopted) => (

@@ -29,10 +29,14 @@ export function CountingCard({
 }: Props) {
   const t = useWords(words);
   if (!items.length) return null;
+  const total = countTargets(figures, combined);
   return (
     <details className="card pad folded" open={isProposed}>
       <summary aria-live="polite">
-        {t('countingTitle', { total: countTargets(figures, combined), count: items.length })}
+        {t('countingTitle', { total, count: items.length })}{' '}
+        {statedTotal !== null && statedTotal !== total && (
+          <span className="tag warn">{t('countingDiffers', { count: statedTotal })}</span>
+        )}
       </summary>
       <div className="stack tight">
         <p className="small muted">

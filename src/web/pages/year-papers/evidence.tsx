@@ -9,7 +9,7 @@ type Quoted = Pick<QuestionFigure, 'readingId' | 'factId' | 'paper' | 'issuedOn'
 /** One sentence with its figures marked, and a link to its document. */
 export function Evidence({ figures }: { figures: readonly Quoted[] }) {
   const f = useFormat();
-  const { readingId, paper, issuedOn, quote } = itemAt(figures, 0);
+  const { readingId, factId, paper, issuedOn, quote } = itemAt(figures, 0);
   const marks = figures.map((one) => ({ id: one.factId, start: one.quote.start, end: one.quote.end }));
   return (
     <li>
@@ -22,7 +22,12 @@ export function Evidence({ figures }: { figures: readonly Quoted[] }) {
           ),
         )}
       </q>
-      <Link to="/readings/$id" params={{ id: readingId }} className="small from">
+      <Link
+        to="/readings/$id"
+        params={{ id: readingId }}
+        search={{ from: 'year', fact: factId }}
+        className="small from"
+      >
         {issuedOn && `${f.day(issuedOn)} · `}
         {paper}
       </Link>

@@ -74,12 +74,13 @@ export function Matrix({ data }: { data: YearPapers }) {
   );
 }
 
-/** Above this, numbers of two digits would run together, and only every fifth is shown. */
+/** Above this, numbers of two digits would run together, and only every fifth is shown unless the strip wraps. */
 const MOST_NUMBERED = 25;
 
 /** The areas, above the numbers of their targets. */
 function ColumnHeads({ columns }: { columns: readonly YearColumn[] }) {
   const { lang } = useFormat();
+  const isNumbered = (i: number) => columns.length <= MOST_NUMBERED || i < 9 || (i + 1) % 5 === 0;
   const runs: { area: YearColumn['area']; count: number }[] = [];
   for (const { area } of columns) {
     const last = runs.at(-1);
@@ -100,7 +101,7 @@ function ColumnHeads({ columns }: { columns: readonly YearColumn[] }) {
       <span className="strip" aria-hidden="true">
         {columns.map((column, i) => (
           <i key={column.id} title={column.name}>
-            {(columns.length <= MOST_NUMBERED || i < 9 || (i + 1) % 5 === 0) && i + 1}
+            <span className={isNumbered(i) ? undefined : 'narrow'}>{i + 1}</span>
           </i>
         ))}
       </span>
@@ -137,9 +138,15 @@ function DocumentRow({ paper, data }: { paper: YearPaper; data: YearPapers }) {
   });
   return (
     <tr>
-      <td className="k-day muted">{dayOf(paper, year, f)}</td>
+      <td className={paper.issuedOn ? 'k-day muted' : 'k-day muted none'}>{dayOf(paper, year, f)}</td>
       <th scope="row" className="k-paper">
-        <Link to="/readings/$id" params={{ id: paper.readingId }} className="name">
+        <Link
+          to="/readings/$id"
+          params={{ id: paper.readingId }}
+          search={{ from: 'year' }}
+          className="name"
+          title={paper.title}
+        >
           {paper.status === 'saved' && !paper.isWithdrawn && (
             <span className="inked b-met_or_exceeded" role="img" aria-label={t('savedMark')}>
               ✓{' '}
@@ -153,11 +160,11 @@ function DocumentRow({ paper, data }: { paper: YearPaper; data: YearPapers }) {
       {columns.length > 0 && (
         <td className={contained.length > 0 ? 'k-strip' : 'k-strip none'}>
           <span className="strip" aria-hidden="true">
-            {columns.map(({ id, name }) => {
+            {columns.map(({ id, name }, i) => {
               const cell = cells.get(id);
               return (
                 <i key={id} className={cell?.state} title={cell && cellText(cell, name, f)}>
-                  {cell?.state === 'wait' && '?'}
+                  {cell && (cell.state === 'wait' ? '?' : <span className="narrow">{i + 1}</span>)}
                 </i>
               );
             })}

@@ -27,9 +27,10 @@ export function QuestionCard({ question, numbers, ownPlace, answering, onAnswer 
   const t = useWords(words);
   const f = useFormat();
   const { id, kind, figures, beside, answers } = question;
+  const { readingId, factId } = itemAt(figures, 0);
   const sentences = Map.groupBy(figures, ({ readingId, quote }) => `${readingId} ${quote.text}`);
   return (
-    <li className="card question" aria-labelledby={`ask-${id}`}>
+    <li className="card question" aria-labelledby={`ask-${id}`} tabIndex={-1} data-open>
       <p className="over small muted">
         {numbers.length > 0 && (
           <span className="tag warn">{t('targetNo', { list: numbers.join(', ') })}</span>
@@ -68,7 +69,7 @@ export function QuestionCard({ question, numbers, ownPlace, answering, onAnswer 
           </Button>
         ))}
         {(kind === 'doubtful' || kind === 'year') && (
-          <Link to="/readings/$id" params={{ id: itemAt(figures, 0).readingId }}>
+          <Link to="/readings/$id" params={{ id: readingId }} search={{ from: 'year', fact: factId }}>
             {t(kind === 'year' ? 'otherPeriod' : 'correct')}
           </Link>
         )}

@@ -1,17 +1,37 @@
 // The open questions, followed by the answered ones in one line each.
 
 import { Button } from '@mantine/core';
+import { useEffect, useRef } from 'react';
 import type { Question, YearPapers } from '../../../features/year-papers/contract.ts';
 import { toastUndo } from '../../components/undo-toast.tsx';
 import { useFormat } from '../../format.ts';
 import { useWords } from '../../i18n.ts';
 import { type Adoption, AdoptionCard } from './adoption-card.tsx';
+import { focusQuestion } from './focus-question.ts';
 import { QuestionCard } from './question-card.tsx';
 import { answerWords, questionText } from './question-words.ts';
 import { useAnswers } from './use-answers.ts';
 import { words } from './words.ts';
 
 type Props = { data: YearPapers; adoption: Adoption | null };
+
+/** An answered card disappears with the focus in it; the next one takes it, and after the last the box of the save button. */
+const useFocusAfterAnswer = (isAnswering: boolean, openCount: number) => {
+  const before = useRef<{ at: number; openCount: number } | null>(null);
+  useEffect(() => {
+    const last = before.current;
+    if (isAnswering || !last || openCount >= last.openCount) return;
+    before.current = null;
+    if (document.activeElement !== document.body) return;
+    if (!focusQuestion(last.at, 'nearest'))
+      document.querySelector<HTMLElement>('.save-all')?.focus({ preventScroll: true });
+  }, [isAnswering, openCount]);
+  return (question: Question | undefined) => {
+    const cards = [...document.querySelectorAll('.question[data-open]')];
+    const at = cards.findIndex((card) => card.getAttribute('aria-labelledby') === `ask-${question?.id}`);
+    before.current = { at, openCount };
+  };
+};
 
 export function Questions({ data, adoption }: Props) {
   const t = useWords(words);
@@ -21,7 +41,9 @@ export function Questions({ data, adoption }: Props) {
   const numberOf = new Map(data.columns.map(({ id }, i) => [id, i + 1]));
   const details = open.filter(({ isDetail }) => isDetail);
   const count = details.reduce((sum, { figures }) => sum + figures.length, 0);
+  const rememberPlace = useFocusAfterAnswer(answering !== null, open.length);
   const dropDetails = async () => {
+    rememberPlace(details[0]);
     if (await dropAll(details)) toastUndo(t('droppedDetails', { count }), () => reopen(details));
   };
   const toCard = (question: Question) => (
@@ -31,7 +53,10 @@ export function Questions({ data, adoption }: Props) {
       numbers={question.columns.flatMap((id) => numberOf.get(id) ?? [])}
       ownPlace={data.ownPlace}
       answering={answering}
-      onAnswer={answer}
+      onAnswer={(one, answerId) => {
+        rememberPlace(one);
+        answer(one, answerId);
+      }}
     />
   );
   return (

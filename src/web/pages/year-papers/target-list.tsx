@@ -2,6 +2,7 @@
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import type { YearColumn, YearPapers } from '../../../features/year-papers/contract.ts';
+import { Band } from '../../components/band.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { useFormat } from '../../format.ts';
 import { useWords } from '../../i18n.ts';
@@ -25,6 +26,7 @@ export function TargetList({ data }: { data: YearPapers }) {
       <div className="row">
         <h2>{t('targets', { count: columns.length, year })}</h2>
         {newResolution && <span className="small muted">{t('targetsNew')}</span>}
+        <EditLink data={data} />
       </div>
       <ol className="plain year-targets">
         {columns.map((column, i) => (
@@ -58,10 +60,33 @@ export function TargetList({ data }: { data: YearPapers }) {
   );
 }
 
+/** Until they are saved, the targets are corrected in the document that sets them. */
+function EditLink({ data: { newResolution, resolution } }: { data: YearPapers }) {
+  const t = useWords(words);
+  if (newResolution)
+    return (
+      <Link
+        to="/readings/$id"
+        params={{ id: newResolution.readingId }}
+        search={{ from: 'year' }}
+        className="edit-targets"
+      >
+        {t('editTargets')}
+      </Link>
+    );
+  return (
+    resolution && (
+      <Link to="/resolutions/$id" params={{ id: resolution.id }} className="edit-targets">
+        {t('editTargets')}
+      </Link>
+    )
+  );
+}
+
 function TargetWords({ column }: { column: YearColumn }) {
   const t = useWords(words);
   const f = useFormat();
-  const { name, targetId, plans, result } = column;
+  const { name, targetId, plans, result, band, isWaiting } = column;
   const plan = plans.map((one) => figureText(one, f)).join(' · ');
   const reached =
     result && (result.isEstimate ? t('estimate', { figure: figureText(result, f) }) : figureText(result, f));
@@ -77,6 +102,8 @@ function TargetWords({ column }: { column: YearColumn }) {
       <p className="small muted">
         {plan && <span>{t('plan', { figure: plan })}</span>}
         <span>{result ? `${f.period(result.period)}: ${reached}` : t('none')}</span>
+        {isWaiting && <span className="tag warn">{t('key_wait')}</span>}
+        {!isWaiting && band !== 'no_data' && <Band band={band} />}
       </p>
     </>
   );

@@ -16,6 +16,7 @@ import { UploadList } from '../readings/upload-list.tsx';
 import { AdjustmentsCard, DeclinedAdjustments } from './adjustments-card.tsx';
 import { useAdoption } from './adoption-card.tsx';
 import { CountingCard, useCombinedItems } from './counting-card.tsx';
+import { focusQuestion } from './focus-question.ts';
 import { Matrix } from './matrix.tsx';
 import { Questions } from './questions.tsx';
 import { SavedNote } from './saved-note.tsx';
@@ -90,6 +91,11 @@ function Year({ data }: { data: YearPapers }) {
             <LinkButton variant="default" to="/readings">
               {t('add')}
             </LinkButton>
+            {total.drafts > 0 && open > 0 && (
+              <Button variant="default" onClick={() => focusQuestion(0, 'start')}>
+                {t('toQuestions')}
+              </Button>
+            )}
             {data.resolution?.status === 'adopted' && (total.figures === 0 || save.isSuccess) && (
               <ComposeButton
                 from={{ period: String(year) }}
@@ -156,7 +162,7 @@ function SaveAll({ total, isSaving, needsDay, onSave }: SaveProps) {
   const held =
     total.waiting > 0 ? t(isNothing ? 'allHeld' : 'held', { count: total.waiting }) : t('nothingHeld');
   return (
-    <div className="save-all">
+    <div className="save-all" tabIndex={-1}>
       {(!isNothing || total.waiting === 0) && (
         <Button loading={isSaving} disabled={needsDay} onClick={onSave}>
           {label}
