@@ -94,6 +94,7 @@ const columnsFor = (
     cell: (row) => (
       <>
         {resultHead === 'result' && isEstimate(row) && <span className="unit">{t('estimated')} </span>}
+        {row.rating.isJustBelow && row.result && <span className="unit">{t('nearly')} </span>}
         <ResultNumber row={row} />
       </>
     ),
