@@ -47,7 +47,7 @@ test('a scope holds after the year that opens its sentence', () =>
 test.each([
   [
     'Không kể thủy điện, chỉ số sản xuất công nghiệp tăng 4,2%.',
-    'chỉ số sản xuất công nghiệp (không kể thủy điện)',
+    'chỉ số sản xuất công nghiệp (trừ thủy điện)',
   ],
   ['Trong khu vực FDI, thu ngân sách đạt 740 tỷ đồng.', 'thu ngân sách trong khu vực FDI'],
   [

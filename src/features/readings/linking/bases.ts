@@ -30,6 +30,9 @@ export function isLeftOut({ name }: Wanted, indicator: string): boolean {
   );
 }
 
-/** A report seldom repeats what its target leaves out: "Tỷ lệ lao động qua đào tạo [(không kể truyền nghề)]". */
-export const omitsExclusion = ({ name }: Wanted, indicator: string): boolean =>
-  LEAVES_OUT.test(indicator) && foldName(indicator.replace(LEAVES_OUT, '')) === foldName(name);
+const QUALIFIED =
+  / \(?(?:trừ|(?:không|chưa) (?:kể|tính|bao gồm)|theo (?:chuẩn|tiêu chí)|đối với|trên các) [^()]+\)?/u;
+
+/** A report seldom repeats how its target is counted: "Tỷ lệ lao động qua đào tạo [(không kể truyền nghề)]". */
+export const omitsQualifier = ({ name }: Wanted, indicator: string): boolean =>
+  QUALIFIED.test(indicator) && foldName(indicator.replace(QUALIFIED, '')) === foldName(name);

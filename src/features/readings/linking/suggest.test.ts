@@ -239,9 +239,12 @@ it.each([
   expect(best !== undefined && isCertainLink(best)).toBe(isLinked);
 });
 
-it('asks about a result that does not say what its target leaves out', () => {
-  const index = indexNames(candidatesOf('trained|Tỷ lệ lao động qua đào tạo (không kể truyền nghề)|%|52'));
-  const wanted = { name: 'tỷ lệ lao động qua đào tạo', ...inPercent('%'), value: '51.3', isOfYear: true };
+it.each([
+  ['Tỷ lệ lao động qua đào tạo (không kể truyền nghề)', 'tỷ lệ lao động qua đào tạo', '51.3'],
+  ['Tỷ lệ hộ nghèo theo chuẩn của tỉnh', 'tỷ lệ hộ nghèo', '44'],
+])('asks whether “%s” is counted as “%s” is', (target, name, value) => {
+  const index = indexNames(candidatesOf(`target|${target}|%|52`));
+  const wanted = { name, ...inPercent('%'), value, isOfYear: true };
   const [best] = suggestIndicators(index, wanted);
   expect(best?.score).toBeLessThan(GOOD_SUGGESTION);
   expect(best?.probability).toBe(0.25);

@@ -8,7 +8,7 @@ import type { Suggestion } from '../contract.ts';
 import { GOOD_SUGGESTION, PROBABLE_LINK } from '../rules/certainty.ts';
 import { apart, contradicts } from '../rules/contradiction.ts';
 import type { Wanted } from '../rules/wanted.ts';
-import { differsInBasis, isLeftOut, omitsExclusion } from './bases.ts';
+import { differsInBasis, isLeftOut, omitsQualifier } from './bases.ts';
 import { prepareFigure } from './features.ts';
 import { linkProbability, VOCABULARY } from './model.ts';
 import { type Candidate, isSame, likeness, type Named, type NameIndex, sumOf } from './name-index.ts';
@@ -203,7 +203,7 @@ const rankIndicators = (index: NameIndex, wanted: Wanted, learned: readonly stri
         : 0;
     const score = Math.max(byName, scoreOfProbability(probability));
     if (score < KEEP_ABOVE) return [];
-    if (score >= GOOD_SUGGESTION ? differsInBasis(wanted, of) : omitsExclusion(wanted, of.nameVi))
+    if (score >= GOOD_SUGGESTION ? differsInBasis(wanted, of) : omitsQualifier(wanted, of.nameVi))
       return [{ id: of.id, score: MOST_BY_LIKENESS, why: 'name', probability: POSSIBLE }];
     const suggested: Suggested = { id: of.id, score: score * plausible(wanted, of), why: 'name' };
     if (probability >= POSSIBLE) suggested.probability = Math.round(probability * 100) / 100;

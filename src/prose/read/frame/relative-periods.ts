@@ -39,7 +39,7 @@ export type Reported = {
 
 /** Last year as what a clause is about, not as what it compares with. */
 const LAST_YEAR =
-  /(?<=^|^(?:do|riêng|trong|còn|cả) |^về [^,\d]{3,40}, |; )năm ngoái|(?<=^[^\d,;]{5,60})(?<!kỳ|này|với|so|hơn|như|bằng|của|từ) năm ngoái(?= (?:chỉ |mới )?(?:đạt|là|tăng|giảm) )/gu;
+  /(?<=^|^(?:do|riêng|trong|còn|cả) |^về [^,\d]{3,40}, |; )năm ngoái|(?<=^[^\d,;]{5,60})(?<!kỳ|này|với|so|hơn|như|bằng|của|từ) năm ngoái(?= (?:chỉ |mới )?(?:đạt|là|tăng|giảm|còn) )/gu;
 const SAME_PART =
   /(?<=^|; |^trong khi(?: đó)?,? )(?:cùng (?:kỳ|tháng|thời điểm)(?: này)?|thời điểm này) năm (?:ngoái|trước)/gu;
 

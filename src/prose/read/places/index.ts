@@ -8,6 +8,7 @@ import { markHome } from './home.ts';
 import { markInstitutions } from './institutions.ts';
 import type { Locality } from './localities.ts';
 import { markNamedParts } from './named-parts.ts';
+import { markNotedPlaces } from './noted-places.ts';
 import { markOtherLevels } from './other-levels.ts';
 import { markRegions } from './regions.ts';
 import type { Placed } from './sentence-places.ts';
@@ -51,6 +52,7 @@ export function placeFigures(
   // Where no locality is known, a firm or a zone can be the subject of the document.
   const whole = home ?? locality ?? unnamed;
   if (whole !== null) {
+    markNotedPlaces(located, reported, locality ?? whole);
     markNamedParts(located, reported, whole);
     markInstitutions(located, reported);
     nameZones(located, reported);

@@ -14,6 +14,7 @@ import { isDitto, type RowName, RowNames } from './names.ts';
 import { dateOpeningColumns } from './opening-stock.ts';
 import { type PeriodMention, periodIn } from './periods.ts';
 import { cellFindings, columnsLeftOut, periodsLeftOut, rowLeftOut, tableLeftOut } from './questions.ts';
+import { framesOfRow, withoutPeriodNote, withQualifier } from './row-notes.ts';
 import type { Row, Table } from './tables.ts';
 
 /** A longer name is complete by itself. */
@@ -61,7 +62,12 @@ export function tableFacts(table: Table, paper: PaperFrame): { drafts: Draft[]; 
     if (cell === '' || isFigureCell(cell)) continue;
     above = cell;
     const hasFigures = row.cells.some(({ text }, c) => isMeasured(table.columns[c]) && !isNoFigure(text));
-    const name = names.read(cell, cell === order ? '' : order, textIn(row, 'unit'), hasFigures);
+    const name = names.read(
+      withoutPeriodNote(cell),
+      cell === order ? '' : order,
+      textIn(row, 'unit'),
+      hasFigures,
+    );
     if (name === null || !hasFigures) continue;
     const frame = name.frame ?? names.frame;
     const stated = {
@@ -83,8 +89,8 @@ export function tableFacts(table: Table, paper: PaperFrame): { drafts: Draft[]; 
       table,
       row,
       name,
-      subject,
-      frames,
+      subject: withQualifier(subject, table, row),
+      frames: framesOfRow(table, row, frames),
       types,
       unit,
       owner,

@@ -11,7 +11,7 @@ const GOES_ON =
 
 /** "tính chung 9 tháng 17.900 tỷ đồng": always since the beginning of the year. */
 const SUMS_UP =
-  /(?:tính chung|lũy kế|luỹ kế|(?<![A-Za-zÀ-ỹ])cộng|bình quân|(?<![A-Za-zÀ-ỹ])ước)[ \n]{0,3}$/iu;
+  /(?:tính chung|lũy kế|luỹ kế|số liệu|(?<![A-Za-zÀ-ỹ])cộng|bình quân|(?<![A-Za-zÀ-ỹ])ước)[ \n]{0,3}$/iu;
 
 /** "Tình hình kinh tế - xã hội 9 tháng, nhiệm vụ 3 tháng cuối năm": what a title reports on. */
 const REPORTS_ON = /(?:tình hình|kết quả|sơ kết|tổng kết|báo cáo)[^.;:\n]{0,80}$/iu;

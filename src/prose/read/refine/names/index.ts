@@ -28,6 +28,7 @@ import { namePairedAmounts } from './paired-amounts.ts';
 import { namePerInhabitants } from './per-inhabitants.ts';
 import { namePlantedParts } from './planted-parts.ts';
 import { nameListedProducts, nameProducts } from './products.ts';
+import { nameListedParts, nameQualifiers } from './qualified-names.ts';
 import { nameRaisedAreas } from './raised-areas.ts';
 import { nameAllRecipients } from './recipients.ts';
 import {
@@ -48,7 +49,6 @@ import { nameShareHolders, nameShareWholes } from './share-holders.ts';
 import { nameSubItems } from './sub-items.ts';
 import { nameSubjectScopes } from './subject-scopes.ts';
 import { nameByTopic, nameHarvests } from './topic-names.ts';
-import { nameTrailingScopes } from './trailing-scopes.ts';
 import { nameWholeItems } from './whole-items.ts';
 import { narrowWiderMeanings } from './wider-meanings.ts';
 import { nameYearTotals } from './year-totals.ts';
@@ -81,13 +81,14 @@ export const NAME_STEPS: readonly Step[] = [
   nameInvestorOrigins,
   nameParks,
   nameScopes,
-  nameTrailingScopes,
-  nameExclusions,
   nameForeignProjects,
   nameFoundedWithFirms,
   nameRecalledAreas,
   namePartsOfArea,
+  nameListedParts,
   nameOpeningScopes,
+  nameQualifiers,
+  nameExclusions,
   nameWholeItems,
   completeBareScales,
   nameBareSpeeds,

@@ -55,7 +55,6 @@ const FIRMS_IN_PARKS = /^Các (?:DN|doanh nghiệp) trong ((?:các )?(?:KCN|khu 
 const ONE_BRANCH =
   /(?:^R|, r)iêng ((?:ngành|mặt hàng|lĩnh vực)(?: [A-Za-zÀ-ỹ]+){2,6}?)(?:,| đã | vẫn | cũng | tiếp tục )[^;\d]*$/u;
 const BARE_TOTAL = /^(?:tổng )?(?:(?:kim ngạch|giá trị) (?:xuất|nhập) khẩu|giá trị sản xuất|doanh thu)$/iu;
-const WITHOUT = /^(?:Còn )?(?:[Nn]ếu |[Kk]hi )?(?:loại trừ|[Tt]rừ|[Kk]hông (?:tính|kể)) ([^,\d]{3,60}),/u;
 const WITHIN_AREA = /^Trong (?:tổng )?(diện tích [^,\d]{4,50}?)(?:,| có| gồm) /u;
 const CROP = /^[\d.,]+ ?ha ([A-Za-zÀ-ỹ]+(?: [A-Za-zÀ-ỹ]+){0,2})[,;]/u;
 const OF_FOREIGN = /FDI|nước ngoài/u;
@@ -92,10 +91,6 @@ function scopedName(
   const purpose =
     /^chi ngân sách(?: \S+){0,2}$/iu.test(indicator) && SPENT_ON.exec(text.slice(at, at + 140))?.[1];
   if (purpose) return `${indicator} ${purpose}`;
-  const excluded = /GR?DP|^(?:tổng |số )?thu (?:nội địa|ngân sách)/iu.test(indicator)
-    ? WITHOUT.exec(before)?.[1]
-    : undefined;
-  if (excluded !== undefined && !indicator.includes(excluded)) return `${indicator} (trừ ${excluded})`;
   const season =
     OF_CROP.test(indicator) && !/vụ|xuân|hè/iu.test(indicator) && seasonOf(text, sentences, draft);
   if (season) return `${indicator} vụ ${season}`;

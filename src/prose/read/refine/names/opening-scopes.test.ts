@@ -8,7 +8,7 @@ test.each([
   ['Riêng trong đồng bào Mông, tỷ lệ hộ nghèo còn 17%.', 'tỷ lệ hộ nghèo trong đồng bào Mông'],
   ['Bậc mầm non có 76% trường đạt chuẩn.', 'trường đạt chuẩn (riêng bậc mầm non)'],
   ['Khối FDI xuất khẩu 31 tỷ USD.', 'xuất khẩu (riêng khối FDI)'],
-  ['Loại trừ thủy điện, GRDP tăng 8,6%.', 'GRDP (loại trừ thủy điện)'],
+  ['Loại trừ thủy điện, GRDP tăng 8,6%.', 'GRDP (trừ thủy điện)'],
   ['Tại các xã trong huyện, tỷ lệ hộ nghèo là 4,6%.', 'tỷ lệ hộ nghèo'],
 ])('the opening of “%s” gives the name “%s”', (text, name) => expect(names(text)).toEqual([name]));
 

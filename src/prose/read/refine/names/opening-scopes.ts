@@ -1,6 +1,7 @@
 // "Ở các xã bãi ngang, tỷ lệ hộ nghèo là 4,6%": a group or an area that opens a clause limits its figures. Without
 // it in their names, they would pass for those of the whole locality.
 
+import { readQualifier } from '../../lexicon/qualifiers.ts';
 import type { Draft, Prose } from '../../site.ts';
 import { unwrap } from '../../text/clause.ts';
 import { openingTimeLength } from '../../text/connectives.ts';
@@ -23,7 +24,7 @@ const OPENING = new RegExp(
     `(?:${ONLY})?(?<within>(?:ở|tại|trong|đối với) (?:${PART})${REST})`,
     `(?:${ONLY}(?=${PART}|trong (?:nông|công|ngành|lĩnh)|doanh nghiệp |cửa khẩu |hội |hệ |UBKT |ủy ban kiểm tra )|(?=${SECTORS}))(?<alone>${REST})`,
     `(?:riêng )?(?:đối )?với (?<goods>(?:mặt hàng|ngành hàng|thị trường|cấp (?=huyện|xã))[^,;:()\\d]{2,14})(?=, (?:tổng |số )*(?:$|kim ngạch|thu ))`,
-    `(?:nếu )?(?<counting>(?:kể cả|(?<=nếu )tính theo(?= giá trị)|tính cả(?! năm| đợt này)|loại trừ|không (?:kể|tính)(?! đến| tới|[^,]* thì )) ${REST})`,
+    `(?:nếu )?(?<counting>(?:kể cả|(?<=nếu )tính theo(?= giá trị)|tính cả(?! năm| đợt này)) ${REST})`,
   ].join('|')})`,
   'iu',
 );
@@ -37,22 +38,22 @@ function readScope(text: string, start: number, first: Draft): string | null {
   const end = (first.after ? first.at : undefined) ?? first.start;
   if (end <= start) return null;
   const words = unwrap(text.slice(start, Math.min(end, start + REACH)));
-  const opening = words.slice(openingTimeLength(words));
-  const {
-    within,
-    goods,
-    alone = goods,
-    counting,
-  } = OPENING.exec(opening.replace(/[A-Za-zÀ-ỹ]/u, (letter) => letter.toLowerCase()))?.groups ?? {};
+  const opening = words
+    .slice(openingTimeLength(words))
+    .replace(/[A-Za-zÀ-ỹ]/u, (letter) => letter.toLowerCase());
+  const qualifier = readQualifier(opening.replace(/^[-+•\s]*(?:còn )?/u, ''), false);
+  // An area that opens a sentence is often only its topic, so those that limit it are listed.
+  if (qualifier?.kind === 'basis') return qualifier.words;
+  const { within, goods, alone = goods, counting } = OPENING.exec(opening)?.groups ?? {};
   if (within !== undefined) return within;
   if (alone !== undefined) return `(riêng ${alone})`;
   return counting === undefined ? null : `(${counting.replace(/ thì$/u, '')})`;
 }
 
-const isNamed = (scope: string, { indicator }: Draft): boolean =>
+export const isNamed = (scope: string, name: string): boolean =>
   nameWords(scope)
     .slice(-2)
-    .every((word) => nameWords(indicator).includes(word));
+    .every((word) => nameWords(name).includes(word));
 
 export function nameOpeningScopes(drafts: readonly Draft[], { text, sentences }: Prose): void {
   let scope: string | null = null;
@@ -69,6 +70,7 @@ export function nameOpeningScopes(drafts: readonly Draft[], { text, sentences }:
     if (scope === null || at - from > REACH) continue;
     const before = text.slice(from, at);
     if (ENDS_SCOPE.test(before.slice(openingTimeLength(before)))) continue;
-    if (!isNamed(scope, draft)) draft.indicator = `${draft.indicator.replace(OF_WHOLE, '')} ${scope}`;
+    if (!isNamed(scope, draft.indicator))
+      draft.indicator = `${draft.indicator.replace(OF_WHOLE, '')} ${scope}`;
   }
 }

@@ -2,6 +2,7 @@
 
 import { firstMonths } from '../../../../kernel/period.ts';
 import { UNTIL } from '../../frame/period-cues.ts';
+import { findNotes } from '../../layout/notes.ts';
 import type { Draft, Prose } from '../../site.ts';
 import { clauseBefore } from '../../text/clause.ts';
 import type { Sentence } from '../../tokens/items.ts';
@@ -11,6 +12,8 @@ const TURNS_TO_YEAR =
   /cả năm|cuối năm|hết (?:năm|niên độ)|ước (?:thực hiện |tính )?năm|dự kiến|chỉ tiêu[^;]*;/iu;
 /** "900 tỷ đồng (tính đến ngày 15/12)". */
 const RIGHT_BEHIND = /^[\d.,]+[^\d,;:.()]{0,25}\(?(?:số liệu |l(?:ũy|uỹ) kế )?(?:tính )?(?:đến|tới) \D*$/u;
+
+const NOTE_ON_DAY = /^(?:số liệu |l(?:ũy|uỹ) kế |tính )+(?:đến|tới) \D*[\d/.-]+$/iu;
 
 type CutOff = { start: number; end: number; day: string };
 
@@ -39,8 +42,10 @@ export function markCutOffs(drafts: readonly Draft[], { text, sentences }: Prose
     const cutOffs = bySentence.get(sentence);
     if (cutOffs === undefined || period?.length !== 4 || kind === 'plan' || kind === 'target') continue;
     // "Thu ngân sách (đến ngày 15/12) đạt …": a day in brackets is that of its own measure only.
+    const notes = findNotes(draft, { text, sentences }).filter(({ words }) => NOTE_ON_DAY.test(words));
     const own =
       cutOffs.find(({ start }) => start > at && RIGHT_BEHIND.test(text.slice(at, start))) ??
+      cutOffs.find(({ start }) => notes.some((note) => note.start <= start && start < note.end)) ??
       cutOffs.findLast(({ end }) => end <= at && (text[end] !== ')' || end > draft.start));
     if (own === undefined || TURNS_TO_YEAR.test(text.slice(own.end, at))) continue;
     if (own.day >= `${period}-10` && own.day < `${period}-12-31`) draft.countedTo = own.day;

@@ -20,6 +20,7 @@ import { followLeadFigure } from './lead-figure.ts';
 import { dateListedYears } from './listed-years.ts';
 import { aimMilestones } from './milestones.ts';
 import { dateMonthlyFigures, dateYearEndBalances } from './monthly-figures.ts';
+import { dateByNotes } from './noted-periods.ts';
 import { dateOpeningStock } from './opening-stock.ts';
 import { planListedParts } from './parts-of-plans.ts';
 import { endMonthsAfterYear, endPassingMonths } from './passing-months.ts';
@@ -118,6 +119,7 @@ export const PERIOD_STEPS: readonly Step[] = [
   dateYearEndBalances,
   spanYearsOfWork,
   spanComingSeason,
+  dateByNotes,
   closeCapitalYear,
   markCutOffs,
   settleBaseYears,

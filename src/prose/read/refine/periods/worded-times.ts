@@ -3,6 +3,7 @@
 
 import { firstMonths, parsePeriod } from '../../../../kernel/period.ts';
 import { TERM, termStart } from '../../frame/terms.ts';
+import { endOfFigure } from '../../layout/notes.ts';
 import { NUMBER_WORDS } from '../../lexicon/number-words.ts';
 import { type Draft, isResult, type Prose } from '../../site.ts';
 import { findAll, unwrap } from '../../text/clause.ts';
@@ -44,7 +45,11 @@ const WORDINGS: readonly Wording[] = [
   wording('(?:hồi |vào |ở |thời điểm )?đầu nhiệm kỳ', (year) => String(termStart(year) - 1)),
   wording('(?:trong |ở |cả )?(?:nhiệm kỳ|giai đoạn) trước', (year) => lastYears(termStart(year) - 1, TERM)),
   wording(`(?:trong |trong vòng |suốt )?${YEARS} (?:gần đây|(?:trở )?lại đây|(?:vừa )?qua)`, lastYears, true),
-  wording(`(?:sau|qua|trong|tổng kết|sơ kết|nhìn lại) ${YEARS}(?! tới| \\d| nữa)`, lastYears, true),
+  wording(
+    `(?:sau|qua|trong|trong vòng|tổng kết|sơ kết|nhìn lại) ${YEARS}(?! tới| \\d| nữa)`,
+    lastYears,
+    true,
+  ),
   wording(
     '(?:trong |tính |tính chung )?(?:cả|suốt|từ đầu) (?:giai đoạn|nhiệm kỳ|khóa)|tính chung (?:giai đoạn|nhiệm kỳ)',
     (year) => lastYears(year, year - termStart(year) + 1),
@@ -77,7 +82,28 @@ const REACH = 300;
 const countOf = ([, number = '', unit = ' năm']: RegExpExecArray): number =>
   (Number(number) || NUMBER_WORDS.indexOf(number) + 1) * (unit === ' năm' ? 1 : 10);
 
-export function dateWordedTimes(drafts: readonly Draft[], { text, sentences, cuesOf, paper }: Prose): void {
+/** "4.300 tỷ đồng [trong cả nhiệm kỳ].", "196 tỷ đồng [sau ba quý],": the rest of the clause. */
+const REST_OF_CLAUSE = /^ \(?(?:chỉ )?([^,;.()]+ (?:năm|qua|quý|kỳ|đoạn))[,;.)]/u;
+/** An earlier time behind a figure makes it the base of a comparison instead. */
+const SUMS = WORDINGS.filter(({ isForSums }) => isForSums);
+const QUARTERS = wording(`(?:sau|qua) ${COUNT} quý`, (year, count) =>
+  count < 4 ? firstMonths(year, 3 * count) : null,
+);
+const AVERAGE = wording(`bình quân ${YEARS}(?: qua)?`, lastYears);
+
+function readBehind(draft: Draft, prose: Prose, year: number): string | null {
+  const end = endOfFigure(draft, prose);
+  const words = REST_OF_CLAUSE.exec(prose.text.slice(end, end + 40))?.[1];
+  if (words === undefined) return null;
+  for (const { pattern, periodOf } of [QUARTERS, AVERAGE, ...(addsUpOverYears(draft) ? SUMS : [])]) {
+    const [match] = findAll(pattern, words);
+    if (match?.[0] === words) return periodOf(year, countOf(match), year);
+  }
+  return null;
+}
+
+export function dateWordedTimes(drafts: readonly Draft[], prose: Prose): void {
+  const { text, sentences, cuesOf, paper } = prose;
   const { year } = paper;
   if (year === null) return;
   const today = paper.writtenIn ?? year;
@@ -89,6 +115,8 @@ export function dateWordedTimes(drafts: readonly Draft[], { text, sentences, cue
     const start = Math.max(sentences[draft.sentence]?.start ?? 0, at - REACH);
     const before = unwrap(text.slice(start, at).toLowerCase());
     if (!draft.growth && BEHIND.test(text.slice(at, at + 60))) draft.period = String(today - 1);
+    const behind = readBehind(draft, prose, year);
+    if (behind !== null && parsePeriod(behind) !== null) draft.period = behind;
     if (!MAY_HAVE_TIME.test(before)) continue;
     for (const { pattern, periodOf, isForSums } of WORDINGS) {
       const match = findAll(pattern, before).at(-1);

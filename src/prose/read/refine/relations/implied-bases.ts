@@ -64,14 +64,15 @@ function adoptStartingYear(draft: Draft, from: Draft | undefined): void {
   }
 }
 
-const AFTER_YEARS =
-  /^ (?:chỉ )?(?:sau|trong vòng) ((?:[2-9]|[1-4]\d|hai|ba|bốn|năm|mười) năm)(?: qua)?(?=[,;.])/u;
+const YEARS = '((?:[2-9]|[1-4]\\d|hai|ba|bốn|năm|mười) năm)';
+const AFTER_YEARS = new RegExp(`^ (?:chỉ )?(?:sau|qua|trong(?: vòng)?) ${YEARS}(?: qua)?(?=[,;.])`, 'u');
+const WITHIN_YEARS = new RegExp(`(?<!quân) trong (?:vòng )?${YEARS} (?:đã )?(?:tăng|giảm) [\\d,]+%$`, 'u');
 
-/** "tăng 40% [sau 5 năm]". */
+/** "tăng 40% [sau 5 năm]", "[trong 5 năm] tăng 40%". */
 function baseInYears(text: string, end: number): Base | undefined {
-  const years = AFTER_YEARS.exec(text.slice(end, end + 40))?.[1];
-  const isRecord =
-    years !== undefined && /(?:nhất|ần đầu)[^.;]*$/u.test(text.slice(Math.max(0, end - 60), end));
+  const before = text.slice(Math.max(0, end - 60), end);
+  const years = (AFTER_YEARS.exec(text.slice(end, end + 40)) ?? WITHIN_YEARS.exec(before))?.[1];
+  const isRecord = years !== undefined && /(?:nhất|ần đầu)[^.;]*$/u.test(before);
   return years === undefined || isRecord
     ? undefined
     : { kind: 'other', text: `${years} trước`, start: end, end };

@@ -1,0 +1,95 @@
+// A row can differ from its column headers, and says so in the column "Ghi chú" or in brackets: "Số liệu đến 30/9",
+// "Ước", "Không tính tiền đất".
+import { readQualifier } from '../lexicon/qualifiers.ts';
+import { isNoFigure } from './cells.ts';
+import type { ColumnFrame } from './frames.ts';
+import { fold } from './heads.ts';
+import { type PeriodMention, periodCode, periodIn } from './periods.ts';
+import type { Row, Table } from './tables.ts';
+
+const OF_NOTES = /ghi chú|chú thích|nguồn số liệu/iu;
+const IN_BRACKETS = / ?\(([^()]+)\)$/u;
+const LONGEST = 120;
+
+const COUNTED = 'số liệu|kết quả|thực hiện|th|tính|l(?:ũy|uỹ) kế|đến|rà soát|điều tra|quyết toán';
+const TIME = 'hết|cuối|đầu|ngày|tháng|quý|năm|thời điểm|tại|[\\d/.-]+t?|i{1,3}|iv';
+const ONLY_TIME = new RegExp(`^(?:(?:${COUNTED}|${TIME}|theo|lấy|của|ước|mới có|chính thức)(?: |$))+$`, 'u');
+/** "Thực hiện quý IV" or "Đến năm 2030" can be when something is due. */
+const SAYS_COUNTED =
+  /số liệu|tính đến|l(?:ũy|uỹ) kế|rà soát|điều tra|quyết toán|đến (?:hết )?(?:ngày|tháng|quý|\d\d?[/.-])|(?:^| )\d\d? ?t(?:háng)?(?: |$)/u;
+const ESTIMATE = /^(?:số (?:liệu )?)?(?:ước(?: tính| thực hiện)?|tạm tính|sơ bộ)(?: cả năm)?$/u;
+
+function readPeriod(note: string): PeriodMention | undefined {
+  // "Chưa có kết quả, [lấy số liệu năm 2025]"
+  const words = fold(note.split(', ').at(-1) ?? '');
+  const period =
+    words.length <= LONGEST && ONLY_TIME.test(words) && SAYS_COUNTED.test(words) ? periodIn(words) : {};
+  return (period.year ?? period.rest) === undefined ? undefined : period;
+}
+
+const listNotes = ({ columns }: Table, { cells }: Row): string[] =>
+  columns.flatMap(({ role, head }, c) =>
+    role === 'note' && OF_NOTES.test(head)
+      ? (cells[c]?.text.replace(/\.$/, '').split(/[;.] | ?[()] ?/) ?? [])
+      : [],
+  );
+
+/** The only column with a result for the row's latest year. A note beside several does not say which one it means. */
+function findNotedColumn(
+  { columns }: Table,
+  { cells }: Row,
+  frames: readonly ColumnFrame[],
+): number | undefined {
+  const results = frames.flatMap(({ kind, period = '' }, c) =>
+    columns[c]?.role === 'value' && kind !== 'target' && !isNoFigure(cells[c]?.text ?? '')
+      ? [{ c, year: Number(period.slice(0, 4)) }]
+      : [],
+  );
+  const latest = Math.max(...results.map(({ year }) => year));
+  const [only, other] = results.filter(({ year }) => year === latest);
+  return other === undefined ? only?.c : undefined;
+}
+
+function withNotes(frame: ColumnFrame, notes: readonly string[]): ColumnFrame {
+  const noted = notes.map(readPeriod).find(Boolean);
+  const year = Number(frame.period?.slice(0, 4));
+  // A year alone changes nothing in a column of its months.
+  const isOther = noted && (noted.rest !== undefined || noted.year !== year) && (noted.year ?? year) <= year;
+  const period = isOther ? periodCode({ year, ...noted }) : frame.period;
+  const isEstimate = notes.some((note) => ESTIMATE.test(fold(note)));
+  return { ...frame, period, kind: isEstimate ? 'estimate' : frame.kind };
+}
+
+const bracketsOf = (text = ''): string[] => IN_BRACKETS.exec(text)?.slice(1) ?? [];
+
+/** The frames of the columns, as they hold for this row. */
+export function framesOfRow(table: Table, row: Row, frames: readonly ColumnFrame[]): readonly ColumnFrame[] {
+  if (
+    !row.cells.some(({ text }, c) => text.endsWith(')') || (text !== '' && table.columns[c]?.role === 'note'))
+  )
+    return frames;
+  const notes = [...listNotes(table, row), ...bracketsOf(row.cells[table.nameAt]?.text)];
+  const noted = findNotedColumn(table, row, frames);
+  return frames.map((frame, c) =>
+    table.columns[c]?.role !== 'value' || frame.kind === 'target'
+      ? frame
+      : withNotes(frame, [...bracketsOf(row.cells[c]?.text), ...(c === noted ? notes : [])]),
+  );
+}
+
+/** "Tỷ lệ che phủ rừng [(số liệu năm 2025)]". */
+export const withoutPeriodNote = (name: string): string =>
+  bracketsOf(name).some((note) => /^số liệu /iu.test(note) && readPeriod(note))
+    ? name.replace(IN_BRACKETS, '')
+    : name;
+
+/** With what a note says that the row counts. "Cấp huyện" there can be who set the target. */
+export function withQualifier(subject: string, table: Table, row: Row): string {
+  for (const note of listNotes(table, row)) {
+    const words = note.charAt(0).toLowerCase() + note.slice(1);
+    const found = words.length <= LONGEST ? readQualifier(`${words})`, !words.startsWith('cấp ')) : undefined;
+    if (found?.length === words.length && subject !== '' && !subject.includes(found.words))
+      return `${subject} ${found.words}`;
+  }
+  return subject;
+}
