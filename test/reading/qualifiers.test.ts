@@ -1,16 +1,19 @@
-// What limits a figure counts wherever the sentence puts it: before the verb, behind the figure, or in brackets.
+// What limits a figure counts wherever the sentence puts it: before the verb, behind the figure, in brackets or in a footnote.
 import { describe, expect, test } from 'vitest';
 import { readFacts } from '../../src/prose/read/index.ts';
 
 const HEAD = 'ỦY BAN NHÂN DÂN HUYỆN AN SƠN\nAn Sơn, ngày 20 tháng 12 năm 2030\nBÁO CÁO\nKết quả năm 2030\n';
 const read = (text: string) => readFacts(HEAD + text, { home: 'Huyện An Sơn' }).measures;
 
-const inBrackets = (name: string, figure: string, words: string): string[] => [
+const inNotes = (name: string, figure: string, words: string): string[] => [
   `${name} (${words}) ${figure}.`,
   `${name} ${figure} (${words}).`,
+  ...[`${name}[1] ${figure}.`, `${name} ${figure}[1].`, `${name} ${figure}.[1]`].map(
+    (sentence) => `${sentence}\n[1] ${words.charAt(0).toUpperCase()}${words.slice(1)}.`,
+  ),
 ];
 const everywhere = (name: string, figure: string, words: string): string[] => [
-  ...inBrackets(name, figure, words),
+  ...inNotes(name, figure, words),
   `${name}, ${words}, ${figure}.`,
   `${name} ${figure} ${words}.`,
   `${name} ${figure} ${words}, đạt kế hoạch.`,
@@ -72,7 +75,7 @@ describe('periods', () => {
     ['riêng tháng 11', '2030-11'],
     ['bình quân giai đoạn 2026-2030', '2026/2030'],
   ])('the note “(%s)” dates its figure', (words, period) => {
-    for (const text of inBrackets('Thu ngân sách', 'đạt 430 tỷ đồng', words))
+    for (const text of inNotes('Thu ngân sách', 'đạt 430 tỷ đồng', words))
       expect(read(text), text).toMatchObject([{ value: '430', period }]);
   });
 

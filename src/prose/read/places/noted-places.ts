@@ -6,7 +6,7 @@ import type { Locality } from './localities.ts';
 import { ABOVE, isMain } from './sentence-places.ts';
 
 const WIDER =
-  /^(?:(?:theo )?số liệu |bình quân |chung |tính |trên |của |địa bàn )*(?:toàn|cả) (tỉnh|huyện|nước|quốc)$/u;
+  /^(?:(?:theo )?số liệu |bình quân |chung |tính |trên |của |địa bàn )*(?:toàn|cả) (tỉnh|huyện|nước|quốc)$/iu;
 
 function readWider(words: string, own: Locality): string | undefined {
   const level = WIDER.exec(words)?.[1];
@@ -31,7 +31,7 @@ function findNamed(draft: Draft, located: LocatedText, own: Locality): string | 
 
 function findWider(draft: Draft, located: LocatedText, own: Locality): string | undefined {
   return findNotes(draft, located)
-    .filter(({ words, followsComparison }) => !followsComparison || words.includes('số liệu'))
+    .filter(({ words, followsComparison }) => !followsComparison || /số liệu/iu.test(words))
     .map(({ words }) => readWider(words, own))
     .find(Boolean);
 }

@@ -13,7 +13,14 @@ import { nameRepeatedRows, type Position } from './inherited-names.ts';
 import { isDitto, type RowName, RowNames } from './names.ts';
 import { dateOpeningColumns } from './opening-stock.ts';
 import { type PeriodMention, periodIn } from './periods.ts';
-import { cellFindings, columnsLeftOut, periodsLeftOut, rowLeftOut, tableLeftOut } from './questions.ts';
+import {
+  adjustmentLeftOut,
+  cellFindings,
+  columnsLeftOut,
+  periodsLeftOut,
+  rowLeftOut,
+  tableLeftOut,
+} from './questions.ts';
 import { framesOfRow, withoutPeriodNote, withQualifier } from './row-notes.ts';
 import type { Row, Table } from './tables.ts';
 
@@ -97,7 +104,11 @@ export function tableFacts(table: Table, paper: PaperFrame): { drafts: Draft[]; 
       under: name.partPlace ?? (place || stated.place),
     };
     const picked = mendScale(pick(parts));
-    findings.push(...cellFindings(table, row, cell, types), ...resultsLeftOut(picked, cell));
+    findings.push(
+      ...cellFindings(table, row, cell, types),
+      ...resultsLeftOut(picked, cell),
+      ...adjustmentLeftOut(table, row, cell),
+    );
     for (const draft of rowDrafts(parts, picked)) {
       drafts.push(draft);
       if (name.position) parentOf.set(draft, name.position);

@@ -4,6 +4,7 @@ import type { Line } from '../text/lines.ts';
 import { isDay, isFigureCell, isNoFigure, readCell } from './cells.ts';
 import { type Compares, readComparison } from './comparisons.ts';
 import type { ColumnFrame } from './frames.ts';
+import { findAdjustment } from './row-notes.ts';
 import type { Row, Table } from './tables.ts';
 
 const short = (text: string): string => (text.length > 80 ? `${text.slice(0, 77)}…` : text);
@@ -75,3 +76,9 @@ export const figureLeftOut = (name: string, header: string, cell: Line, used: Li
   message: `“${short(name)}” có hai số cho cùng một kỳ: đã đọc ${used.text}, không đọc ${cell.text} ở cột “${short(header)}”. Xin kiểm tra số nào đúng.`,
   spans: [[cell.start, cell.end]],
 });
+
+export function adjustmentLeftOut(table: Table, row: Row, name: string): Finding[] {
+  const note = findAdjustment(table, row);
+  const message = `“${short(name)}”: ghi chú “${short(note ?? '')}” nêu một mức điều chỉnh không được đọc. Xin kiểm tra mức kế hoạch.`;
+  return note === undefined ? [] : [{ code: 'table_left_out', message, spans: [[row.start, row.end]] }];
+}

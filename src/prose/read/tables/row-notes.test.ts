@@ -53,3 +53,25 @@ test('a note beside two results of the year dates neither', () =>
   expect(read('Thực hiện 9 tháng\tƯớc cả năm', 'Thu ngân sách\ttỷ đồng\t380\t510\tSố liệu đến 30/9')).toEqual(
     ['Thu ngân sách 380 actual 2031-9M', 'Thu ngân sách 510 estimate 2031'],
   ));
+
+test.each([
+  'Thu ngân sách (*)\ttỷ đồng\t500\t430\t\nChi ngân sách\ttỷ đồng\t600\t610\t\n(*) Số liệu đến 30/9.',
+  'Thu ngân sách\ttỷ đồng\t500\t430*\t\nChi ngân sách\ttỷ đồng\t600\t610\t\nGhi chú: * Số liệu 9 tháng',
+  'Thu ngân sách\ttỷ đồng\t500\t430\t(2)\nChi ngân sách\ttỷ đồng\t600\t610\t\nGhi chú: (1) Số ước; (2) Lũy kế 9 tháng',
+  'Thu ngân sách**\ttỷ đồng\t500\t430\t\nChi ngân sách\ttỷ đồng\t600\t610\t\n(**) Số liệu 9 tháng\t\t\t\t',
+])('a marked note below the table dates its own row: %j', (rows) =>
+  expect(read('Kế hoạch 2031\tThực hiện 2031', rows)).toEqual([
+    'Thu ngân sách 430 actual 2031-9M',
+    'Chi ngân sách 610 actual 2031',
+  ]),
+);
+
+test.each([
+  ['Điều chỉnh còn 420 tỷ đồng', 1],
+  ['Điều chỉnh tại Nghị quyết số 12', 0],
+])('an adjusted plan in the note “%s” is reported %i times', (note, count) => {
+  const { findings } = readFacts(
+    `Kết quả năm 2031\nChỉ tiêu\tĐVT\tKế hoạch\tThực hiện\tGhi chú\nThu ngân sách\ttỷ đồng\t500\t430\t${note}`,
+  );
+  expect(findings.filter(({ message }) => message.includes(note))).toHaveLength(count);
+});

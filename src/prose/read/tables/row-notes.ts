@@ -1,5 +1,5 @@
-// A row can differ from its column headers, and says so in the column "Ghi chú" or in brackets: "Số liệu đến 30/9",
-// "Ước", "Không tính tiền đất".
+// A row can differ from its column headers, and says so in the column "Ghi chú", in brackets or in a marked note below the
+// table: "Số liệu đến 30/9", "Ước", "Không tính tiền đất".
 import { readQualifier } from '../lexicon/qualifiers.ts';
 import { isNoFigure } from './cells.ts';
 import type { ColumnFrame } from './frames.ts';
@@ -27,12 +27,23 @@ function readPeriod(note: string): PeriodMention | undefined {
   return (period.year ?? period.rest) === undefined ? undefined : period;
 }
 
-const listNotes = ({ columns }: Table, { cells }: Row): string[] =>
-  columns.flatMap(({ role, head }, c) =>
-    role === 'note' && OF_NOTES.test(head)
-      ? (cells[c]?.text.replace(/\.$/, '').split(/[;.] | ?[()] ?/) ?? [])
-      : [],
-  );
+const MARK = /(?:\((\*{1,3}|\d)\)|(\*{1,3})|\[(\d{1,3})\])$/u;
+
+const markedNoteOf = ({ marked }: Table, text = ''): string[] =>
+  marked.size === 0
+    ? []
+    : (MARK.exec(text)
+        ?.flatMap((mark) => marked.get(mark) ?? [])
+        .slice(0, 1) ?? []);
+
+/** Those of the whole row. */
+const listNotes = (table: Table, { cells }: Row): string[] =>
+  table.columns.flatMap(({ role, head }, c) => {
+    const text = cells[c]?.text ?? '';
+    if (c === table.nameAt) return markedNoteOf(table, text);
+    if (role !== 'note' || text === '' || !OF_NOTES.test(head)) return [];
+    return [...markedNoteOf(table, text), ...text.replace(/\.$/, '').split(/[;.] | ?[()] ?/)];
+  });
 
 /** The only column with a result for the row's latest year. A note beside several does not say which one it means. */
 function findNotedColumn(
@@ -64,17 +75,14 @@ const bracketsOf = (text = ''): string[] => IN_BRACKETS.exec(text)?.slice(1) ?? 
 
 /** The frames of the columns, as they hold for this row. */
 export function framesOfRow(table: Table, row: Row, frames: readonly ColumnFrame[]): readonly ColumnFrame[] {
-  if (
-    !row.cells.some(({ text }, c) => text.endsWith(')') || (text !== '' && table.columns[c]?.role === 'note'))
-  )
-    return frames;
   const notes = [...listNotes(table, row), ...bracketsOf(row.cells[table.nameAt]?.text)];
-  const noted = findNotedColumn(table, row, frames);
-  return frames.map((frame, c) =>
-    table.columns[c]?.role !== 'value' || frame.kind === 'target'
-      ? frame
-      : withNotes(frame, [...bracketsOf(row.cells[c]?.text), ...(c === noted ? notes : [])]),
-  );
+  const noted = notes.length > 0 ? findNotedColumn(table, row, frames) : undefined;
+  return frames.map((frame, c) => {
+    if (table.columns[c]?.role !== 'value' || frame.kind === 'target') return frame;
+    const text = row.cells[c]?.text;
+    const own = [...bracketsOf(text), ...markedNoteOf(table, text), ...(c === noted ? notes : [])];
+    return own.length === 0 ? frame : withNotes(frame, own);
+  });
 }
 
 /** "Tỷ lệ che phủ rừng [(số liệu năm 2025)]". */
@@ -93,3 +101,7 @@ export function withQualifier(subject: string, table: Table, row: Row): string {
   }
   return subject;
 }
+
+/** "Điều chỉnh còn 450 tỷ đồng": which plan holds is for a person to say. */
+export const findAdjustment = (table: Table, row: Row): string | undefined =>
+  listNotes(table, row).find((note) => /điều chỉnh(?! (?:theo|tại) )\D{1,40}\d/iu.test(note));

@@ -36,5 +36,22 @@ export const isNote = (text: string): boolean =>
 /** "Số liệu năm 2025 [gồm cả 6 tháng đầu năm của 3 xã cũ]" names a part of the period. */
 const INCLUDES = /,? (?:đã )?(?:bao gồm|gồm cả|tính cả|kể cả) .*/u;
 
-export const notesBelow = (lines: readonly Line[], at: number): string[] =>
-  lines.slice(at, at + 3).flatMap(({ text }) => (isNote(text) ? text.replace(INCLUDES, '') : []));
+export const linesBelow = (lines: readonly Line[], at: number): string[] =>
+  lines.slice(at, at + REACH).map(({ text }) => text);
+
+export const periodNotes = (below: readonly string[]): string[] =>
+  below.slice(0, 3).flatMap((text) => (isNote(text) ? text.replace(INCLUDES, '') : []));
+
+const MARKED =
+  /(?:^(?:ghi chú:? )?(?:- )?|[;.] )(?:\((\*{1,3}|\d)\)|(\*{1,3})|\[(\d{1,3})\]):? ?([^;*[\]]{3,120}?)\.?(?=$|[;.] [(*[])/giu;
+
+/** "(*) Số liệu 9 tháng", by the mark without its brackets. Of two notes with one mark, the first counts. */
+export function markedNotes(lines: readonly string[]): Map<string, string> {
+  const notes = new Map<string, string>();
+  for (const line of lines)
+    for (const [, inBrackets, stars, number, words = ''] of line.matchAll(MARKED)) {
+      const mark = inBrackets ?? stars ?? number ?? '';
+      if (!notes.has(mark)) notes.set(mark, words);
+    }
+  return notes;
+}

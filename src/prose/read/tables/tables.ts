@@ -12,7 +12,7 @@ import { type Column, columnOf, fold, isGenericHeader, isPlaceName, isWhole, kin
 import { pipedRows } from './piped-tables.ts';
 import { placeBareNames } from './places.ts';
 import { withoutAuthorities } from './plans.ts';
-import { isNote, linesAbove, notesBelow } from './surroundings.ts';
+import { isNote, linesAbove, linesBelow, markedNotes, periodNotes } from './surroundings.ts';
 import { readTitle, type TableTitle } from './titles.ts';
 
 export type Row = { cells: Line[]; start: number; end: number };
@@ -25,6 +25,8 @@ export type Table = Spanned & {
   rows: Row[];
   title: TableTitle;
   style: NumberStyle;
+  /** The notes below it, by their marks. */
+  marked: ReadonlyMap<string, string>;
 };
 
 const MAX_HEAD_ROWS = 4;
@@ -38,7 +40,7 @@ export function findTables(lines: readonly Line[]): Table[] {
   for (let i = 0; i < lines.length; ) {
     const flat = flattened.get(i) ?? pipedRows(lines, i);
     if (flat !== null) {
-      tables.push(...readStretch(flat.rows, linesAbove(lines, i), notesBelow(lines, flat.to)));
+      tables.push(...readStretch(flat.rows, linesAbove(lines, i), linesBelow(lines, flat.to)));
       i = flat.to;
       continue;
     }
@@ -51,7 +53,7 @@ export function findTables(lines: readonly Line[]): Table[] {
     const rows = lines
       .slice(i, end)
       .map((line) => ({ cells: cellsOf(line), start: line.start, end: line.end }));
-    tables.push(...readStretch(rows, linesAbove(lines, i), notesBelow(lines, end)));
+    tables.push(...readStretch(rows, linesAbove(lines, i), linesBelow(lines, end)));
     i = end;
   }
   return tables;
@@ -154,8 +156,14 @@ function readBlock(rows: readonly Row[], above: readonly string[], below: readon
   const span = { start: rows[headAt]!.start, end: rows.at(-1)!.end };
   const title = readTitle(titles, [
     ...body.flatMap((row) => filled(row)[0]?.text ?? []).filter(isNote),
-    ...below,
+    ...periodNotes(below),
   ]);
+  const closing = body.slice(body.findLastIndex(isData) + 1).map((row) =>
+    filled(row)
+      .map(({ text }) => text)
+      .join(' '),
+  );
+  const marked = markedNotes([...closing, ...below]);
   const style = numberStyle(
     body.flatMap((row) => row.cells.slice(1).map(({ text }) => text)),
     title.unit,
@@ -168,7 +176,7 @@ function readBlock(rows: readonly Row[], above: readonly string[], below: readon
     const kind = kindOf(own, part, isHeadless);
     if (kind === null) return [];
     const nameAt = own.findIndex(({ role }) => role === 'name');
-    return [{ ...span, kind, columns: own, nameAt, rows: part, title, style }];
+    return [{ ...span, kind, columns: own, nameAt, rows: part, title, style, marked }];
   });
 }
 

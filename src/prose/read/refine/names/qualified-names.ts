@@ -3,6 +3,7 @@
 
 import { endOfFigure, findNotes, type Note, UP_TO_FIGURE } from '../../layout/notes.ts';
 import { type Qualifier, readQualifier } from '../../lexicon/qualifiers.ts';
+import { lowerFirst } from '../../names/subject.ts';
 import type { Draft, Step } from '../../site.ts';
 import { unwrap } from '../../text/clause.ts';
 import { isNamed } from './opening-scopes.ts';
@@ -15,7 +16,7 @@ const ITEM =
 const HAS_ITEMS = /^(?:thu ngân sách|(?:giải quyết|tạo) việc làm|vốn đầu tư công)(?!.* (?:từ|chưa) )/iu;
 
 function findInNote({ words, followsComparison }: Note): Qualifier | undefined {
-  const found = followsComparison ? undefined : readQualifier(`${words})`, true);
+  const found = followsComparison ? undefined : readQualifier(`${lowerFirst(words)})`, true);
   return found?.length === words.length ? found : undefined;
 }
 

@@ -3,6 +3,7 @@
 import type { PeriodCue } from '../../frame/period-cues.ts';
 import { findNotes, type Note } from '../../layout/notes.ts';
 import { type Draft, isResult, type Prose, type Step } from '../../site.ts';
+import { countBefore } from '../../text/spans.ts';
 
 const COUNTED = 'số liệu|rà soát|điều tra|thống kê|quyết toán|cập nhật|tính|l(?:ũy|uỹ) kế|đến|tới|thời điểm';
 const OVER_YEARS = 'bình quân|cả|trong|từ|l(?:ũy|uỹ) kế';
@@ -26,11 +27,9 @@ function mayDateBase(note: Note, { period }: PeriodCue, draft: Draft, text: stri
   return followsGrowth && period.slice(0, 4) !== draft.period?.slice(0, 4);
 }
 
-function readPeriod(note: Note, draft: Draft, { text, cuesOf }: Prose): string | undefined {
-  const cues = cuesOf
-    .slice(draft.sentence, draft.sentence + 2)
-    .flat()
-    .filter(({ start }) => start >= note.start && start < note.end);
+function readPeriod(note: Note, draft: Draft, { text, sentences, cuesOf }: Prose): string | undefined {
+  const ofSentence = cuesOf[countBefore(sentences, note.end) - 1] ?? [];
+  const cues = ofSentence.filter(({ start }) => start >= note.start && start < note.end);
   const cue = cues.at(-1);
   if (cue === undefined || cue.compared || cue.isSchoolYear) return undefined;
   const from = cues[0]?.start ?? cue.start;
