@@ -118,3 +118,32 @@ test.each([
 ])('the places of “%s” are %j', (text, places) =>
   expect(read(text).map(({ place }) => place)).toEqual(places),
 );
+
+test.each([
+  ['Thu ngân sách 430 tỷ đồng (ước).', 'estimate 2030'],
+  ['Thu ngân sách đạt 430 tỷ đồng, bằng 98% dự toán (số tạm tính).', 'estimate 2030'],
+  ['Tỷ lệ hộ nghèo còn 4,1%[1].\n[1] Số liệu sơ bộ.', 'estimate 2030'],
+  ['Thu ngân sách (theo dự toán) là 430 tỷ đồng.', 'target 2030'],
+  ['Tỷ lệ hộ nghèo (kế hoạch năm 2031) còn 4,1%.', 'target 2031'],
+  ['Trồng rừng đạt 430 ha (theo kế hoạch).', 'actual 2030'],
+])('the note in “%s” gives the kind %s', (text, frame) =>
+  expect(read(text).map(({ kind, period }) => `${kind} ${period}`)).toEqual([frame]),
+);
+
+test('a figure with a condition behind it is no result', () => {
+  expect(read('Thu ngân sách đạt 430 tỷ đồng nếu đấu giá đất thành công.')).toEqual([]);
+  expect(read('Thu ngân sách tăng 12% nếu so với năm 2029.')).toHaveLength(1);
+});
+
+test.each([
+  ['400', 'Thu ngân sách'],
+  ['130', 'thu tiền đất'],
+])('a year’s estimate of %s after a total of 300 and its part is that of “%s”', (value, name) => {
+  const text = `Thu ngân sách 11 tháng đạt 300 tỷ đồng, trong đó thu tiền đất 100 tỷ đồng; ước cả năm đạt ${value} tỷ đồng.`;
+  expect(read(text).at(-1)).toMatchObject({ indicator: name, value, period: '2030' });
+});
+
+test.each(['Tiêm chủng đầy đủ cho 1.230 trẻ, đạt 96,4%.', 'Có 2.300 học sinh tốt nghiệp THPT, đạt 96,4%.'])(
+  'the percentage in “%s” is a share of all',
+  (text) => expect(read(text)[0]?.relations).toMatchObject([{ type: 'share_pct', value: '96.4' }]),
+);

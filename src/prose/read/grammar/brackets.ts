@@ -49,7 +49,8 @@ export function isBracketed(slice: readonly Item[], at: number): boolean {
 /** "Thu ngân sách (không tính tiền sử dụng đất)": what is left out belongs to the name. */
 const EXCEPT = new RegExp(`^${EXCLUDING} `);
 
-const PROVISIONAL = /^(?:số (?:liệu )?)?(?:ước(?: tính| thực hiện)?|sơ bộ|tạm tính|dự kiến|chưa quyết toán)$/;
+export const PROVISIONAL =
+  /^(?:số (?:liệu )?)?(?:ước(?: tính| thực hiện)?|sơ bộ|tạm tính|dự kiến|chưa quyết toán)$/;
 
 /** Drops "(theo chuẩn giai đoạn 2021-2025)" and the like; keeps "(GRDP)", "(trừ dầu khí)", price bases. */
 export function dropAsides(slice: Item[]): Item[] {

@@ -10,6 +10,6 @@ export const SETTLED = /(?:giải quyết|^xử lý|khám phá|^điều tra|hòa
 /** "còn 50 hộ nghèo = 2,5%" is their share of all households. */
 export const POOR = /^(?:tổng )?(?:số )?hộ (?:cận )?nghèo(?: đa chiều)?(?: (?:của|toàn) .*)?$/iu;
 
-/** "900 hộ dùng nước sạch, đạt 93%": such households are planned as a share of all. */
+/** "900 hộ dùng nước sạch, đạt 93%": such households, children and pupils are planned as a share of all. */
 export const COVERED =
-  /^(?:số |bình xét )?(?:hộ|gia đình) (?:.*văn h(?:óa|oá)$|.*(?:dùng|sử dụng) (?:nước|điện))/iu;
+  /^(?:số |bình xét )?(?:hộ|gia đình) (?:.*văn h(?:óa|oá)$|.*(?:dùng|sử dụng) (?:nước|điện))|tiêm chủng đầy đủ|(?:học sinh|thí sinh|em) (?:đỗ |được công nhận )?tốt nghiệp/iu;

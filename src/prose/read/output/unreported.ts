@@ -1,6 +1,7 @@
 // Figures that would pass for results of the document's period, but are of a time that has no period ("trước đây", "trong
 // đợt này") or did not happen ("lẽ ra", "đủ sức"). They become no facts; a finding lists them for the reviewer.
 import { withoutPlaceWords } from '../frame/kind-cues.ts';
+import { endOfFigure } from '../layout/notes.ts';
 import { addsUpOverYears } from '../refine/periods/years-of-work.ts';
 import { type Draft, isResult, type Prose } from '../site.ts';
 import { unwrap } from '../text/clause.ts';
@@ -90,6 +91,15 @@ function isUnreported(draft: Draft, own: string, topic: string, formal: boolean)
   return /^[^,;:\d]*$/.test(wordsSince(INTENTION, own) ?? ',');
 }
 
+/** A way of counting or comparing is no condition. */
+const CONDITION = /^ nếu (?!(?:chỉ |không |chưa )?(?:tính|kể|xét)|so |loại |trừ |cộng |lấy |quy )/u;
+
+/** "đạt 430 tỷ đồng [nếu đấu giá thành công]". */
+function hasCondition(draft: Draft, prose: Prose): boolean {
+  const end = endOfFigure(draft, prose);
+  return prose.text.startsWith(' nếu ', end) && CONDITION.test(prose.text.slice(end, end + 20));
+}
+
 const OWN_PERIOD = /(?:tháng|năm|l(?:ũy|uỹ) kế)(?!.*(?:tuần|đợt))/u;
 
 export function withoutUnreported(drafts: readonly Draft[], prose: Prose): Draft[] {
@@ -106,6 +116,7 @@ export function withoutUnreported(drafts: readonly Draft[], prose: Prose): Draft
     const isOfPaper = [undefined, paper.period, String(paper.year)].includes(draft.period);
     if (sentence === undefined || !isResult(draft) || !isOfPaper) return true;
     if (paper.isOfDays) return OWN_PERIOD.test(read(sentence.start, draft.at ?? draft.start));
+    if (hasCondition(draft, prose)) return false;
     if (isCompared) return true;
     const hasTopic = last?.paragraph === sentence.paragraph && !stating.has(draft.sentence - 1);
     return !isUnreported(

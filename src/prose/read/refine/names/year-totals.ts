@@ -24,8 +24,11 @@ function findSummed(sum: Draft, earlier: readonly Draft[], text: string): Draft 
     return part?.sentence === last.sentence && OPENS_PARTS.test(text.slice(one.end, part.at));
   });
   const isOnly = alike.at(-2)?.sentence !== last.sentence;
-  if (last.sentence === sum.sentence) return isOnly && last === earlier.at(-1) ? last : undefined;
-  return whole ?? (isOnly ? last : undefined);
+  if (last.sentence !== sum.sentence) return whole ?? (isOnly ? last : undefined);
+  // Within one sentence the sum can be that of the last part, unless it exceeds the whole.
+  if (whole && !sum.growth && Number(sum.value) > Number(whole.value) && sum.unit === whole.unit)
+    return whole;
+  return isOnly && last === earlier.at(-1) ? last : undefined;
 }
 
 export const nameYearTotals: Step = (drafts, { text }) => {

@@ -20,6 +20,7 @@ import { followLeadFigure } from './lead-figure.ts';
 import { dateListedYears } from './listed-years.ts';
 import { aimMilestones } from './milestones.ts';
 import { dateMonthlyFigures, dateYearEndBalances } from './monthly-figures.ts';
+import { markNotedKinds } from './noted-kinds.ts';
 import { dateByNotes } from './noted-periods.ts';
 import { dateOpeningStock } from './opening-stock.ts';
 import { planListedParts } from './parts-of-plans.ts';
@@ -119,6 +120,7 @@ export const PERIOD_STEPS: readonly Step[] = [
   dateYearEndBalances,
   spanYearsOfWork,
   spanComingSeason,
+  markNotedKinds,
   dateByNotes,
   closeCapitalYear,
   markCutOffs,
