@@ -7,7 +7,7 @@ import type { Run } from '../contract.ts';
 import { EXCEEDS } from '../rules/excess.ts';
 import { factTextAgrees } from '../rules/publishing.ts';
 import { asStated, keyed, relationsOf } from './measures.ts';
-import { type StatedNumber, subjectOfPrevious } from './stated.ts';
+import { type StatedNumber, statedRelations, subjectOfPrevious } from './stated.ts';
 
 const NUMBERS: Partial<Record<Bind['part'], StatedNumber>> = {
   value: 'value',
@@ -17,12 +17,12 @@ const NUMBERS: Partial<Record<Bind['part'], StatedNumber>> = {
 
 /** The fact that a number of a subject prints, where no target is about the subject. */
 const statedKeyOf = ({ measureId, part, relation }: Bind, results: ReadonlyMap<string, YearResult>) => {
-  if (/_(of|max)$/.test(part) && part !== 'value_max') return null;
   const before = subjectOfPrevious(measureId);
   if (before) return part === 'value' ? statedKey({ subjectId: before, number: 'previous' }) : null;
   const result = results.get(measureId);
-  const number = relation === undefined ? NUMBERS[part] : result?.relations[relation]?.type;
-  return result && number ? statedKey({ subjectId: measureId, number }) : null;
+  if (!result) return null;
+  const number = relation === undefined ? NUMBERS[part] : statedRelations(result)[relation]?.number;
+  return number ? statedKey({ subjectId: measureId, number }) : null;
 };
 
 /** "120% dự toán tỉnh giao và 108% dự toán huyện giao": the fact with the further comparisons of its type. */
@@ -30,6 +30,17 @@ const withRepeats = (fact: Fact | undefined, facts: ReadonlyMap<string, Fact>): 
   if (!fact?.stated) return fact ? [fact] : [];
   const { repeat = 0 } = fact.stated;
   return [fact, ...withRepeats(facts.get(statedKey({ ...fact.stated, repeat: repeat + 1 })), facts)];
+};
+
+const SECOND_NUMBER = /^(?:ratio|rank)_of$|_max$/;
+const OF_RANGE = /_(?:min|max)$/;
+
+/** The facts that this part of a pair can print. A range of falls is written from its upper end: "giảm 6 - 35%". */
+const ofPair = (first: Fact, part: Bind['part'], facts: ReadonlyMap<string, Fact>): Fact[] => {
+  const find = (second: Fact['second']) => facts.get(factKey({ ...first, second })) ?? [];
+  if (!OF_RANGE.test(part)) return SECOND_NUMBER.test(part) ? [find('denominator')].flat() : [first];
+  const ends = [first, find('max')].flat();
+  return SECOND_NUMBER.test(part) ? ends.toReversed() : ends;
 };
 
 /** Makes runs live: each bound number gets the id of the fact it prints. A number without a fact stays plain text. */
@@ -55,19 +66,27 @@ export const binder = (
       const subjectId = ofTarget.get(measureId)?.subjectId ?? '';
       return facts.get(statedKeyOf({ ...bind, measureId: subjectId }, bySubject) ?? '');
     }
-    if (/_(of|max)$/.test(part)) return undefined;
     const named = relationsOf(row, ofTarget.get(measureId))[relation];
     return named && facts.get(factKey(named.key));
   };
-  const bindRun = ({ text, bind }: WrittenRun, kind: 'result' | 'target', before = ''): Run => {
-    const candidates = withRepeats(bind && factOf(bind, kind), facts);
+  /** `partner`: the run that has the first number, if this is the second of a pair. */
+  const candidatesOf = (bind: Bind, kind: 'result' | 'target', partner = ''): Fact[] => {
+    const firsts = withRepeats(factOf(bind, kind), facts);
+    // Two rankings among 63 provinces can come from two documents.
+    const own = SECOND_NUMBER.test(bind.part)
+      ? firsts.filter(({ value }) => factTextAgrees(partner, value))
+      : [];
+    return [...own, ...firsts].flatMap((first) => ofPair(first, bind.part, facts));
+  };
+  const bindRun = ({ text, bind }: WrittenRun, kind: 'result' | 'target', before = '', partner = ''): Run => {
+    const candidates = bind ? candidatesOf(bind, kind, partner) : [];
     const isExcess = candidates[0]?.part === 'attainment' && before.endsWith(EXCEEDS);
     const words = isExcess ? EXCEEDS + text : text;
     const fact = candidates.find(({ value }) => factTextAgrees(words, value));
     return fact ? { text: words, factId: fact.id } : { text };
   };
   return (runs: readonly WrittenRun[], kind: 'result' | 'target' = 'result'): Run[] => {
-    const bound = runs.map((run, i) => bindRun(run, kind, runs[i - 1]?.text));
+    const bound = runs.map((run, i) => bindRun(run, kind, runs[i - 1]?.text, runs[i - 2]?.text));
     // An excess has taken its verb from the run before it.
     return bound.map((run, i) =>
       bound[i + 1]?.text === runs[i + 1]?.text ? run : { ...run, text: run.text.slice(0, -EXCEEDS.length) },

@@ -45,13 +45,20 @@ const LABELS: Record<Fact['part'], Words> = {
   previous: { vi: 'năm trước', en: 'the year before' },
 };
 
+const SECOND_LABELS: Record<NonNullable<Fact['second']>, Words> = {
+  denominator: { vi: 'tổng số', en: 'total' },
+  max: { vi: 'cận trên', en: 'upper end' },
+};
+
 /** "tỷ lệ đạt, Trung ương giao". */
 export const factLabel = ({
   part,
   baseline,
   stated,
-}: Pick<Fact, 'part' | 'baseline'> & Partial<Pick<Fact, 'stated'>>): Words => {
-  const label = LABELS[stated?.number === 'plan_value' ? 'plan' : part];
+  second,
+}: Pick<Fact, 'part' | 'baseline'> & Partial<Pick<Fact, 'stated' | 'second'>>): Words => {
+  const first = LABELS[stated?.number === 'plan_value' ? 'plan' : part];
+  const label = second ? both((lang) => `${first[lang]} (${SECOND_LABELS[second][lang]})`) : first;
   if (!baseline) return label;
   const base = BASELINE_WORDS[baseline];
   return {

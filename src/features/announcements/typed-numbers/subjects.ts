@@ -27,7 +27,7 @@ const listSubjects = ({ facts, rows, results }: SnapshotContent): Subject[] => {
     stated ? (resultOf.get(stated.subjectId)?.targetId ?? stated.subjectId) : targetId;
   return [
     ...Map.groupBy(
-      facts.filter(({ value }) => value !== null),
+      facts.filter(({ value, second }) => value !== null && !second),
       idOf,
     ),
   ].flatMap(([id, own]) => {

@@ -113,8 +113,10 @@ describe('a typed number', () => {
 it('finds nothing in a composed draft, and the figures again in a pasted copy of it', async () => {
   expect(await check(draft.content)).toEqual([]);
   const pasted = await check(mapRuns(draft.content, (runs) => runs.map(({ text }) => ({ text }))));
+  // A typed range is compared by its first number.
+  const compared = listRuns(draft.content).filter((_, at, runs) => runs[at - 1]?.text !== ' - ');
   expect(pasted.flatMap(({ status, fact }) => (status === 'agrees' ? fact?.id : []))).toHaveLength(
-    listRuns(draft.content).filter(({ factId, text }) => factId && /\d/.test(text)).length,
+    compared.filter(({ factId, text }) => factId && /\d/.test(text)).length,
   );
 });
 

@@ -21,6 +21,12 @@ const isPlain = (runs: readonly Run[]): boolean => runs.every(({ bold, italic })
 export const isWordedAs = (sentence: readonly Run[], composed: readonly Run[]): boolean =>
   composed.length > 0 && isPlain(sentence) && clausesOf(sentence).join() === clausesOf(composed).join();
 
+/** A sentence that was composed before these numbers had facts keeps them as plain text through updates. */
+const withPlainSeconds = (runs: readonly Run[], { snapshot }: ResultWriter): Run[] =>
+  runs.map((run) =>
+    snapshot.facts.some(({ id, second }) => second && id === run.factId) ? { text: run.text } : run,
+  );
+
 /** The style nearest to the sentence; null where the editor has changed its words or marked any of them. */
 export const findStyle = (
   sentence: readonly Run[],
@@ -29,9 +35,10 @@ export const findStyle = (
 ): number | null => {
   if (!isPlain(sentence)) return null;
   const clauses = clausesOf(sentence);
-  const styles = Array.from({ length: STYLE_COUNT }, (_, style) =>
-    clausesOf(writeTogether(writer, results, style)),
-  );
+  const styles = Array.from({ length: STYLE_COUNT }, (_, style) => {
+    const runs = writeTogether(writer, results, style);
+    return [...clausesOf(runs), ...clausesOf(withPlainSeconds(runs, writer))];
+  });
   // The clauses of one sentence can differ in style once some were removed.
   if (!clauses.every((clause) => styles.some((written) => written.includes(clause)))) return null;
   const matches = styles.map((written) => clauses.filter((clause) => written.includes(clause)).length);

@@ -44,6 +44,13 @@ const digestOf = ({ facts, rows, results }: SnapshotContent): string => {
   return sha256Of(Buffer.from(lines.sort().join('\n')));
 };
 
+/** Snapshots of earlier versions lack the second numbers of pairs, which is no change of the figures. */
+const isUnchanged = (frozen: SnapshotContent, current: SnapshotContent): boolean => {
+  const hasSeconds = frozen.facts.some(({ second }) => second);
+  const facts = current.facts.filter(({ second }) => hasSeconds || !second);
+  return digestOf({ ...current, facts }) === digestOf(frozen);
+};
+
 /** Next year's targets are frozen in a snapshot of that year. */
 const loadFactsOfPeriod = async (
   ctx: Context,
@@ -67,8 +74,7 @@ const prepareUpdate = async (ctx: Context, row: AnnouncementRow) => {
     resolutionId: await getLastAmendmentId(ctx, frozen.resolution.id),
     reason: `Cập nhật số liệu: ${row.title}`.slice(0, 300),
   });
-  const digest = digestOf(current);
-  if (digest === digestOf(frozen)) return null;
+  if (isUnchanged(frozen, current)) return null;
   const content = contentOf(row);
   const updated = updateContent(content, {
     before: createResultWriter(frozen),
@@ -76,7 +82,7 @@ const prepareUpdate = async (ctx: Context, row: AnnouncementRow) => {
     facts: await loadFactsOfPeriod(ctx, content, frozen.period),
     addedFactIds: new Set(addedFactIdsOf(row)),
   });
-  return { ...updated, current, digest };
+  return { ...updated, current, digest: digestOf(current) };
 };
 
 export const listDraftUpdates: Verb<typeof contract.listDraftUpdates> = async (ctx, { id }) => {

@@ -68,6 +68,11 @@ export const Fact = z.object({
     })
     .nullable()
     .default(null),
+  /**
+   * Set for the second number of a pair: "44/[63]", "1 - [1,2%]". The other fields are those of the first. Snapshots of
+   * earlier versions have no such facts.
+   */
+  second: z.enum(['denominator', 'max']).optional(),
 });
 export type Fact = z.output<typeof Fact>;
 

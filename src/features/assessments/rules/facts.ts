@@ -6,7 +6,7 @@ import { convertMeasure } from '../../../kernel/measure.ts';
 import type { YearResult } from '../../../kernel/stated.ts';
 import type { Fact, ScorecardRow, SnapshotContent } from '../contract.ts';
 import { measuredRows } from './measured-rows.ts';
-import { statedFacts } from './stated-facts.ts';
+import { statedFacts, withSecond } from './stated-facts.ts';
 
 type Row = ScorecardRow | ScorecardRow['parts'][number];
 type Draft = Omit<Fact, 'id'>;
@@ -59,7 +59,9 @@ const factsOfRow = (row: Row, band: Band): Draft[] => {
   return [
     ...(row.result?.value && !isPartial(row.result) ? [{ ...from, value: row.result.value }] : []),
     ...row.baselines.flatMap((baseline): Draft[] => [
-      ...((baseline.value ?? baseline.valueMin ?? baseline.valueMax) === null ? [] : [planOf(row, baseline)]),
+      ...((baseline.value ?? baseline.valueMin ?? baseline.valueMax) === null
+        ? []
+        : withSecond(planOf(row, baseline), baseline)),
       ...(baseline.attainment.score === null
         ? []
         : [

@@ -43,6 +43,14 @@ const unitOf = ({ type, unit }: Relation, result: YearResult): string | null => 
 const numberOf = ({ value, valueMin, numerator }: Relation): DecimalString | null =>
   value ?? valueMin ?? numerator ?? null;
 
+type Pair = Pick<Relation, 'valueMin' | 'valueMax' | 'denominator'>;
+
+/** With the denominator or the upper end of a range, which a text prints as a number of its own. */
+export const withSecond = (first: Draft, { valueMin, valueMax, denominator }: Pair): Draft[] => {
+  if (denominator) return [first, { ...first, value: denominator, second: 'denominator' }];
+  return valueMin && valueMax ? [first, { ...first, value: valueMax, second: 'max' }] : [first];
+};
+
 /** All numbers that can be inserted into a text, by subject and part. */
 export const statedFacts = (result: YearResult): Draft[] => {
   const of = (
@@ -86,7 +94,7 @@ export const statedFacts = (result: YearResult): Draft[] => {
         unit: unitOf(relation, result),
         source: relation.source,
         repeat: all.slice(0, i).filter(({ type }) => type === relation.type).length,
-      }),
+      }).flatMap((first) => withSecond(first, relation)),
     ),
     ...(previous ? of('previous', 'previous', previous.value, previous) : []),
   ];

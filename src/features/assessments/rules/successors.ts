@@ -2,14 +2,17 @@
 import type { YearResult } from '../../../kernel/stated.ts';
 import type { Fact, SnapshotContent } from '../contract.ts';
 
-type Keyed = Pick<Fact, 'targetId' | 'part' | 'baseline' | 'band'> & Partial<Pick<Fact, 'stated'>>;
+type Keyed = Pick<Fact, 'targetId' | 'part' | 'baseline' | 'band'> & Partial<Pick<Fact, 'stated' | 'second'>>;
 
 export const statedKey = ({ subjectId, number, repeat }: NonNullable<Fact['stated']>): string =>
   `stated|${subjectId}|${number}${repeat ? `|${repeat}` : ''}`;
 
 /** Identifies a fact within its snapshot, so that the same fact can be found in another one. */
-export const factKey = ({ targetId, part, baseline, band, stated }: Keyed): string =>
-  stated ? statedKey(stated) : [targetId ?? '', part, baseline ?? '', part === 'count' ? band : ''].join('|');
+export const factKey = ({ targetId, part, baseline, band, stated, second }: Keyed): string =>
+  (stated
+    ? statedKey(stated)
+    : [targetId ?? '', part, baseline ?? '', part === 'count' ? band : ''].join('|')) +
+  (second ? `|${second}` : '');
 
 export const factsByKey = (facts: readonly Fact[]): Map<string, Fact> =>
   new Map(facts.map((fact) => [factKey(fact), fact]));
@@ -35,7 +38,7 @@ export const successorsIn = ({
     const { subjectId, targetId } = result;
     const scored = factKey({ targetId, part: 'value', baseline: null, band: null });
     const successor =
-      byKey.get(statedKey({ ...stated, subjectId })) ??
+      byKey.get(factKey({ ...fact, stated: { ...stated, subjectId } })) ??
       (stated.number === 'value' ? byKey.get(scored) : undefined);
     // The unit is part of the text around the number.
     return successor?.unit === fact.unit ? successor : undefined;

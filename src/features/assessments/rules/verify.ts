@@ -49,11 +49,13 @@ const checkRow = (row: ScorecardRow, edges: SnapshotContent['scheme']['edges']):
 
 const expectedStated = (
   { subjectId, number, repeat }: NonNullable<Fact['stated']>,
-  value: Fact['value'],
+  { value, second }: Fact,
   { results }: SnapshotContent,
 ): string | null | undefined => {
   const result = results.find((one) => one.subjectId === subjectId);
-  const alike = result ? statedFacts(result).filter(({ stated }) => stated?.number === number) : [];
+  const alike = result
+    ? statedFacts(result).filter((one) => one.stated?.number === number && one.second === second)
+    : [];
   // Snapshots of earlier versions do not number the comparisons of one type.
   const same = repeat === undefined ? alike.find((one) => one.value === value) : undefined;
   return (same ?? alike.find(({ stated }) => stated?.repeat === repeat))?.value;
@@ -61,7 +63,7 @@ const expectedStated = (
 
 /** The number that a fact must have according to its row; undefined where it has no row. */
 const expected = (fact: Fact, content: SnapshotContent): string | null | undefined => {
-  if (fact.stated) return expectedStated(fact.stated, fact.value, content);
+  if (fact.stated) return expectedStated(fact.stated, fact, content);
   if (fact.part === 'total') return String(content.rows.length);
   if (fact.part === 'count') {
     const count = content.counts.find(({ band }) => band === fact.band);
@@ -78,6 +80,7 @@ const expected = (fact: Fact, content: SnapshotContent): string | null | undefin
     case 'change':
       return row.change?.value;
     case 'plan':
+      if (fact.second) return baseline?.valueMax;
       return baseline && (baseline.value ?? baseline.valueMin ?? baseline.valueMax);
     case 'attainment':
       return baseline?.attainment.score;
