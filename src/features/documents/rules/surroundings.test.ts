@@ -22,6 +22,20 @@ it('quotes the row of a table under its header', () => {
   });
 });
 
+it.each([
+  ['a title', 'KẾT QUẢ TRỒNG TRỌT\t\t\n\t\tĐơn vị: tấn\n\t\t', 'Cây\tKế hoạch\tThực hiện'],
+  ['a merged title', 'Biểu 2\tBiểu 2\tBiểu 2', 'Cây\tKế hoạch\tThực hiện'],
+  ['a letterhead', 'UBND HUYỆN\t\tCỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM', 'Chỉ tiêu\t2023\t2024'],
+  ['another table', 'Chỉ tiêu\tQuý I\tQuý II\nBò\t3\t4', 'Nội dung\tKế hoạch\tThực hiện'],
+])('quotes the header of a sheet that starts with %s', (_, top, header) => {
+  const { before } = around(`${top}\n${header}\nLúa\t10\t12\nNgô\t5\t6`, 'Ngô\t5\t6');
+  expect(before).toBe(`${header.replaceAll('\t', ' | ')}\n`);
+});
+
+it('quotes a row alone where only a title is above it', () => {
+  expect(around('Biểu 3\t\t\nNgô\t5\t6', 'Ngô\t5\t6').before).toBe('');
+});
+
 it('shortens a long sentence at whole words, and shows that it did', () => {
   const { before, after } = around(`${'trước '.repeat(200)}đạt 5 ha${' sau'.repeat(200)}`, 'đạt 5 ha');
   expect(before).toMatch(/^…(?: trước)+ $/);

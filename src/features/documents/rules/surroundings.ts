@@ -31,11 +31,28 @@ const lineAt = (text: string, start: number): string => {
   return text.slice(start, end < 0 ? undefined : end);
 };
 
-/** The first row of the table; null for that row itself. */
+const COLUMN_NAME = /(?:^|\t)(?:(?:tên |các )?chỉ tiêu|nội dung|ĐVT|đơn vị(?: tính)?|S?TT) *(?:\t|$)/iu;
+/** A year can name a column. */
+const FIGURE_CELL = /\t(?!(?:19|20)\d\d(?:\t|$))-?[\d.,]+%?(?:\t|$)/;
+
+/** A title or a note fills one cell, or several merged ones. So does the header of a single column of figures. */
+const namesColumns = (line: string): boolean =>
+  new Set(line.split('\t').filter((cell) => cell.trim())).size > 1 || /^\t[^\t]+$/.test(line);
+
+/**
+ * A sheet has its letterhead, title and further tables in the same grid. The header is the nearest row with the usual
+ * names of columns, else the first that fills several cells. Null where there is none above the row.
+ */
 const headerAbove = (text: string, row: number): string | null => {
-  let top = row;
-  while (top > 0 && lineAt(text, lineStart(text, top - 1)).includes('\t')) top = lineStart(text, top - 1);
-  return top === row ? null : lineAt(text, top);
+  const above: string[] = [];
+  for (let top = row; top > 0; ) {
+    top = lineStart(text, top - 1);
+    const line = lineAt(text, top);
+    if (!line.includes('\t')) break;
+    if (COLUMN_NAME.test(line) && !FIGURE_CELL.test(line) && namesColumns(line)) return line;
+    above.push(line);
+  }
+  return above.findLast(namesColumns) ?? null;
 };
 
 const withBars = (cells: string): string => cells.replaceAll('\t', ' | ');
