@@ -148,6 +148,8 @@ export type FindingCode =
   /** A table, or a part of one, that holds figures and was not understood. */
   | 'table_left_out'
   | 'document_mismatch'
+  /** A note beside a result that may limit it to a part or another time. */
+  | 'unread_note'
   /** Figures of the text that no fact holds. */
   | 'unread_figure';
 /** The basis of a value that a document corrects. */
@@ -159,6 +161,8 @@ export type Finding = {
   spans: [number, number][];
   /** The second reading of an ambiguous number. */
   otherValue?: DecimalString;
+  /** The words of an unread note. */
+  note?: string;
 };
 
 /** Header fields of an official document, each with its place. */

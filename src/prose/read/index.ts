@@ -6,6 +6,7 @@ import { readCounts } from './counts/counts.ts';
 import { dateCount } from './counts/periods.ts';
 import { findProblems } from './findings/index.ts';
 import { unreadFigures } from './findings/unread.ts';
+import { questionNotes } from './findings/unread-notes.ts';
 import { completeTimes } from './frame/complete-times.ts';
 import { documentYear } from './frame/document-year.ts';
 import { applyFrames } from './frame/frame.ts';
@@ -141,6 +142,7 @@ export function readFacts(text: string, options: ReadOptions = {}): Facts {
   dropOwnPlace(drafts, locality?.text);
   withoutOwnPlace([...drafts, ...counted], locality?.text);
   markAdjustedPlans(normal, drafts, year);
+  const unreadNotes = questionNotes(drafts, framed);
   const theme = readTheme(normal.text, year);
   return {
     header: placeHeader(normal, header),
@@ -157,6 +159,7 @@ export function readFacts(text: string, options: ReadOptions = {}): Facts {
     findings: [
       ...findProblems(normal.text, drafts, kept),
       ...tabled.flatMap((t) => t.findings),
+      ...unreadNotes,
       ...unreadFigures(prose, sentences, reported.filter(isTimely), [...used, ...tasks]),
     ].map((f) => ({
       ...f,

@@ -40,6 +40,9 @@ export type Draft = Omit<Measure, 'relations'> & {
   timesAmbiguous?: boolean;
   fromTable?: boolean;
   isInFootnote?: boolean;
+  /** Those of its table row. */
+  notes?: readonly string[];
+  hasUnreadNote?: boolean;
   /** The whole it is a part of. */
   whole?: Draft;
   /** The sum it accompanies: "cho vay 64 tỷ đồng với 1.900 lượt hộ". */

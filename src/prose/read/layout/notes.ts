@@ -15,7 +15,7 @@ export const UP_TO_FIGURE =
   '(?: (?:ước|tính|đạt|còn|là|tăng|giảm|xuống|có|đã|chỉ|mới|khoảng|trên|dưới|hơn|gần)){0,4}:? $';
 const BEFORE = new RegExp(`(?: \\([^()]+\\)| ?\\[\\d{1,3}\\])(?=${UP_TO_FIGURE})`, 'u');
 const IN_BRACKETS = /^( ?\()([^()]+)\)/u;
-const FOOTNOTE_MARK = /^\.? ?(\[\d{1,3}\])/u;
+const FOOTNOTE_MARK = /^\.? ?(\[\d{1,3}\]|\(\*{1,3}\))/u;
 /** In characters. A footnote follows the paragraph that refers to it. */
 const FOOTNOTE_REACH = 5000;
 /** "900 [hộ nghèo] (…)". */

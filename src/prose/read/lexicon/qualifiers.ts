@@ -35,7 +35,8 @@ const NOT_WHOLE = `(?!(?:${NO_PART})(?![A-Za-zÀ-ỹ]))`;
 const PART = [
   `(?:ở|đối với) ${NOT_WHOLE}(?=\\p{Ll})`,
   `(?:tại|trong) ${NOT_WHOLE}(?=(?:các|${KINDS}|${PEOPLE})(?![A-Za-zÀ-ỹ]))`,
-  `trên ${NOT_WHOLE}(?=các )`,
+  `trên ${NOT_WHOLE}(?=các |diện tích (?:tham gia|mô hình|áp dụng))`,
+  'thuộc (?=nguồn )',
   'sang (?=thị trường )',
   'của (?=khối |khu vực (?:FDI|kinh tế|doanh nghiệp|có vốn))',
 ].join('|');
@@ -52,7 +53,7 @@ const form = (kind: Qualifier['kind'], pattern: string, name = (rest: string) =>
 const FORMS = [
   form(
     'basis',
-    `(?:nếu |khi )?${EXCLUDING} (?!yếu tố|nhiều|một số|đến|tới|khi)(${REST})`,
+    `(?:nếu |khi )?${EXCLUDING} (?:đến |tới )?(?!yếu tố|nhiều|một số|đến|tới|khi)(${REST})`,
     (rest) => `(trừ ${rest})`,
   ),
   // Without "nếu", "kể cả" only spells out the usual total.

@@ -11,9 +11,12 @@ const OFTEN_IN_PASSING = /^(?:người|đồng chí|tổ chức|đơn vị|đợ
 const COUNTED_RESULT =
   /việc làm|nước ngoài|xuất khẩu lao động|XKLĐ|đào tạo|dạy nghề|kết nạp|bảo hiểm|BH[XY]/iu;
 
+const rounded = (share: number): number => Math.round(share * 100) / 100;
+
 export function confidenceOf(draft: Draft): number {
-  if (draft.fromTable === true) return draft.confidence;
-  let doubt = 0.06;
+  const ofNote = draft.hasUnreadNote ? 0.2 : 0;
+  if (draft.fromTable === true) return rounded(draft.confidence - ofNote);
+  let doubt = 0.06 + ofNote;
   const words = countWords(draft.indicator);
   if (draft.guessed) doubt += 0.35;
   if (draft.inheritedName) doubt += draft.kind === 'plan' || draft.isNameEvident ? 0.05 : 0.2;
@@ -35,5 +38,5 @@ export function confidenceOf(draft: Draft): number {
     !COUNTED_RESULT.test(draft.indicator)
   )
     doubt += 0.1;
-  return Math.max(0.3, Math.round((1 - doubt) * 100) / 100);
+  return Math.max(0.3, rounded(1 - doubt));
 }

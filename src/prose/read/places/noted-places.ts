@@ -18,7 +18,7 @@ const LOCATES = /^ (?:\(|\(?(?:ở|tại|riêng|đối với|trên địa bàn) 
 
 /** "Có thêm 1 xã đạt chuẩn (xã Tân Lập)" and "trồng 20 ha tại xã Tân Lập" are results of the district too, unlike a rate. */
 function findNamed(draft: Draft, located: LocatedText, own: Locality): string | undefined {
-  if (!/^[%‰]|\/(?:ha|người|l)/u.test(draft.unit ?? '')) return undefined;
+  if (!/^[%‰]|\/(?:ha|người|năm|l)/u.test(draft.unit ?? '')) return undefined;
   const end = endOfFigure(draft, located);
   const place = located.localities[draft.sentence]?.find(({ start }) => start > end);
   if (place === undefined || place.level === '' || place.level === 'nước' || isMain(place, own))

@@ -21,7 +21,7 @@ import {
   rowLeftOut,
   tableLeftOut,
 } from './questions.ts';
-import { framesOfRow, withoutPeriodNote, withQualifier } from './row-notes.ts';
+import { attachNotes, framesOfRow, withoutPeriodNote, withQualifier } from './row-notes.ts';
 import type { Row, Table } from './tables.ts';
 
 /** A longer name is complete by itself. */
@@ -109,7 +109,9 @@ export function tableFacts(table: Table, paper: PaperFrame): { drafts: Draft[]; 
       ...resultsLeftOut(picked, cell),
       ...adjustmentLeftOut(table, row, cell),
     );
-    for (const draft of rowDrafts(parts, picked)) {
+    const ofRow = rowDrafts(parts, picked);
+    attachNotes(ofRow, table, row);
+    for (const draft of ofRow) {
       drafts.push(draft);
       if (name.position) parentOf.set(draft, name.position);
     }

@@ -11,6 +11,7 @@ const withNote = (note: string): string[] =>
 
 test.each([
   ['Số liệu đến 30/9', 'Thu ngân sách 430 actual 2031-9M'],
+  ['9T/2031', 'Thu ngân sách 430 actual 2031-9M'],
   ['9 tháng', 'Thu ngân sách 430 actual 2031-9M'],
   ['Lũy kế 10 tháng', 'Thu ngân sách 430 actual 2031-10M'],
   ['Tính đến hết quý III.', 'Thu ngân sách 430 actual 2031-9M'],

@@ -1,6 +1,7 @@
 // A row can differ from its column headers, and says so in the column "Ghi chú", in brackets or in a marked note below the
 // table: "Số liệu đến 30/9", "Ước", "Không tính tiền đất".
 import { readQualifier } from '../lexicon/qualifiers.ts';
+import { type Draft, isResult } from '../site.ts';
 import { isNoFigure } from './cells.ts';
 import type { ColumnFrame } from './frames.ts';
 import { fold } from './heads.ts';
@@ -11,12 +12,12 @@ const OF_NOTES = /ghi chú|chú thích|nguồn số liệu/iu;
 const IN_BRACKETS = / ?\(([^()]+)\)$/u;
 const LONGEST = 120;
 
-const COUNTED = 'số liệu|kết quả|thực hiện|th|tính|l(?:ũy|uỹ) kế|đến|rà soát|điều tra|quyết toán';
-const TIME = 'hết|cuối|đầu|ngày|tháng|quý|năm|thời điểm|tại|[\\d/.-]+t?|i{1,3}|iv';
+const COUNTED = 'số(?: liệu)?|kết quả|thực hiện|th|tính|l(?:ũy|uỹ) kế|đến|rà soát|điều tra|quyết toán';
+const TIME = 'hết|cuối|đầu|ngày|tháng|quý|năm|thời điểm|tại|[\\d/.-]+(?:t(?:/\\d{4})?)?|i{1,3}|iv';
 const ONLY_TIME = new RegExp(`^(?:(?:${COUNTED}|${TIME}|theo|lấy|của|ước|mới có|chính thức)(?: |$))+$`, 'u');
 /** "Thực hiện quý IV" or "Đến năm 2030" can be when something is due. */
 const SAYS_COUNTED =
-  /số liệu|tính đến|l(?:ũy|uỹ) kế|rà soát|điều tra|quyết toán|đến (?:hết )?(?:ngày|tháng|quý|\d\d?[/.-])|(?:^| )\d\d? ?t(?:háng)?(?: |$)/u;
+  /số liệu|tính đến|l(?:ũy|uỹ) kế|rà soát|điều tra|quyết toán|(?:đến|hết) (?:ngày|tháng|quý|\d\d?[/.-])|(?:^| )\d\d? ?t(?:háng)?(?:[ /]|$)/u;
 const ESTIMATE = /^(?:số (?:liệu )?)?(?:ước(?: tính| thực hiện)?|tạm tính|sơ bộ)(?: cả năm)?$/u;
 
 function readPeriod(note: string): PeriodMention | undefined {
@@ -45,21 +46,26 @@ const listNotes = (table: Table, { cells }: Row): string[] =>
     return [...markedNoteOf(table, text), ...text.replace(/\.$/, '').split(/[;.] | ?[()] ?/)];
   });
 
-/** The only column with a result for the row's latest year. A note beside several does not say which one it means. */
-function findNotedColumn(
+/** A note beside several results of the latest year does not say which one it means. */
+function onlyOfLatestYear<T extends { period?: string | undefined }>(results: readonly T[]): T | undefined {
+  const yearOf = ({ period = '' }: T): number => Number(period.slice(0, 4));
+  const latest = Math.max(...results.map(yearOf));
+  const [only, other] = results.filter((result) => yearOf(result) === latest);
+  return other === undefined ? only : undefined;
+}
+
+const findNotedColumn = (
   { columns }: Table,
   { cells }: Row,
   frames: readonly ColumnFrame[],
-): number | undefined {
-  const results = frames.flatMap(({ kind, period = '' }, c) =>
-    columns[c]?.role === 'value' && kind !== 'target' && !isNoFigure(cells[c]?.text ?? '')
-      ? [{ c, year: Number(period.slice(0, 4)) }]
-      : [],
-  );
-  const latest = Math.max(...results.map(({ year }) => year));
-  const [only, other] = results.filter(({ year }) => year === latest);
-  return other === undefined ? only?.c : undefined;
-}
+): number | undefined =>
+  onlyOfLatestYear(
+    frames.flatMap(({ kind, period }, c) =>
+      columns[c]?.role === 'value' && kind !== 'target' && !isNoFigure(cells[c]?.text ?? '')
+        ? [{ c, period }]
+        : [],
+    ),
+  )?.c;
 
 function withNotes(frame: ColumnFrame, notes: readonly string[]): ColumnFrame {
   const noted = notes.map(readPeriod).find(Boolean);
@@ -105,3 +111,14 @@ export function withQualifier(subject: string, table: Table, row: Row): string {
 /** "Điều chỉnh còn 450 tỷ đồng": which plan holds is for a person to say. */
 export const findAdjustment = (table: Table, row: Row): string | undefined =>
   listNotes(table, row).find((note) => /điều chỉnh(?! (?:theo|tại) )\D{1,40}\d/iu.test(note));
+
+/** Gives the notes of a row to its latest result, if that is the only one of its year. */
+export function attachNotes(drafts: readonly Draft[], table: Table, row: Row): void {
+  const ofCells = row.cells.flatMap(({ text }, c) =>
+    table.columns[c]?.role === 'value' ? [...bracketsOf(text), ...markedNoteOf(table, text)] : [],
+  );
+  const notes = [...listNotes(table, row), ...ofCells].filter(({ length }) => length <= LONGEST);
+  if (notes.length === 0) return;
+  const latest = onlyOfLatestYear(drafts.filter(isResult));
+  if (latest !== undefined) latest.notes = notes;
+}

@@ -5,7 +5,8 @@ import { findNotes, type Note } from '../../layout/notes.ts';
 import { type Draft, isResult, type Prose, type Step } from '../../site.ts';
 import { countBefore } from '../../text/spans.ts';
 
-const COUNTED = 'số liệu|rà soát|điều tra|thống kê|quyết toán|cập nhật|tính|l(?:ũy|uỹ) kế|đến|tới|thời điểm';
+const COUNTED =
+  'số liệu|rà soát|điều tra|thống kê|quyết toán|cập nhật|chốt|tính|l(?:ũy|uỹ) kế|đến|tới|thời điểm';
 const OVER_YEARS = 'bình quân|cả|trong|từ|l(?:ũy|uỹ) kế';
 const AROUND_TIME = new RegExp(
   `^(?:(?:${COUNTED}|${OVER_YEARS}|theo|kết quả|chính thức|sơ bộ|hộ nghèo|ước|thực hiện|hết|cuối|ngày|tại|riêng|của|vào|nay) +)*$`,

@@ -1,0 +1,40 @@
+// A result of the whole year and place, beside a note that may say otherwise. The reviewer decides.
+import type { Finding } from '../../facts.ts';
+import { findNotes } from '../layout/notes.ts';
+import { mayLimit } from '../lexicon/limiting-notes.ts';
+import { readQualifier } from '../lexicon/qualifiers.ts';
+import { lowerFirst } from '../names/subject.ts';
+import { type Draft, isResult, type Prose } from '../site.ts';
+import { unwrap } from '../text/clause.ts';
+
+/** "…, [là số cộng dồn của 4 năm]", "…. [Đây mới là kết quả của nửa đầu năm]". */
+const COMMENT =
+  /^(?:[,;.]| -|(?= theo )) ((?:là số|chỉ gồm|chưa có số liệu|tính (?:từ đầu nhiệm|riêng trong)|theo (?:số liệu|kết quả)(?=[^,;.]*[;.])|xét trong|(?:đây|đó) (?:mới |chỉ )?là|(?:con số|số(?: liệu)?|chỉ tiêu) (?:này|trên)) (?:[^.;\n]|\.\d)+)/iu;
+const REACH = 130;
+
+/** A name keeps the words of a short note, or those of a qualifier. */
+function isInName(note: string, { indicator }: Draft): boolean {
+  const words = readQualifier(`${lowerFirst(note)})`, true)?.words ?? note;
+  return indicator.toLowerCase().includes(words.toLowerCase());
+}
+
+function listNotes(draft: Draft, prose: Prose): readonly string[] {
+  if (draft.fromTable) return draft.notes ?? [];
+  const comment = COMMENT.exec(prose.text.slice(draft.end, draft.end + REACH))?.[1];
+  const notes = findNotes(draft, prose).map(({ words }) => words);
+  return comment === undefined ? notes : [...notes, unwrap(comment)];
+}
+
+/** Marks these results as doubtful. */
+export function questionNotes(drafts: readonly Draft[], prose: Prose): Finding[] {
+  return drafts.flatMap((draft): Finding[] => {
+    if (!isResult(draft) || draft.period?.length !== 4 || draft.place || draft.countedTo) return [];
+    const note = listNotes(draft, prose).find(
+      (words) => mayLimit(words, Number(draft.period)) && !isInName(words, draft),
+    );
+    if (note === undefined) return [];
+    draft.hasUnreadNote = true;
+    const message = `“${draft.indicator}” có ghi chú “${note}”. Xin kiểm tra đây có phải số của cả năm, trên toàn địa bàn không.`;
+    return [{ code: 'unread_note', message, note, spans: [[draft.start, draft.end]] }];
+  });
+}
