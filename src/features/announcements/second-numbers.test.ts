@@ -53,8 +53,8 @@ it('links both ends of a target for the coming year', () => {
 });
 
 it.each([
-  ['152.400', 'so sánh (tổng số)'],
-  ['42,5%', 'mức đề ra (cận trên), kế hoạch'],
+  ['152.400', 'so sánh, tổng số'],
+  ['42,5%', 'mức đề ra, cận trên, kế hoạch'],
 ])('leads from %s to its passage', async (number, label) => {
   const { facts, quotes } = must(await world.call('nga', contract.listAnnouncementOrigins, { id: draft.id }));
   const run = listRuns(draft.content).find(({ text }) => text === number);

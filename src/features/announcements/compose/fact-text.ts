@@ -58,7 +58,7 @@ export const factLabel = ({
   second,
 }: Pick<Fact, 'part' | 'baseline'> & Partial<Pick<Fact, 'stated' | 'second'>>): Words => {
   const first = LABELS[stated?.number === 'plan_value' ? 'plan' : part];
-  const label = second ? both((lang) => `${first[lang]} (${SECOND_LABELS[second][lang]})`) : first;
+  const label = second ? both((lang) => `${first[lang]}, ${SECOND_LABELS[second][lang]}`) : first;
   if (!baseline) return label;
   const base = BASELINE_WORDS[baseline];
   return {
