@@ -10,6 +10,7 @@ export {
   hidesGrowth,
   measuredRows,
   partRows,
+  planQualifier,
   statedKey,
   successorsIn,
   tableName,

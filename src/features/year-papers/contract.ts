@@ -18,6 +18,8 @@ export const Stated = z.object({
   isEstimate: z.boolean(),
   /** In percent, where the document states a share of a plan but no figure. */
   share: DecimalString.nullable(),
+  /** Of a plan that states a bound: "trên 10%". It applies to the signed value: "giảm trên 5%" is < −5. */
+  qualifier: z.enum(['>', '>=', '<', '<=']).optional(),
 });
 export type Stated = z.output<typeof Stated>;
 

@@ -4,7 +4,7 @@ import { decimal } from '../../../kernel/decimal.ts';
 import { invalidField } from '../../../kernel/problem.ts';
 import type { Adjustment, AdjustmentRef, Stated, YearPapers } from '../contract.ts';
 import type { Column } from './columns.ts';
-import { extentIn, type Figure, isInPlay, isPlan, type Paper } from './paper.ts';
+import { extentIn, type Figure, isInPlay, isPlan, type Paper, toStated } from './paper.ts';
 import { quoteOf } from './quote.ts';
 import { inUnit } from './same-figure.ts';
 
@@ -51,7 +51,7 @@ const listOfTarget = ({ targetId, name, unit, plans: [rated], row }: Column, sta
       targetId,
       name,
       plan: rated,
-      adjusted: { ...rated, ...level },
+      adjusted: { ...rated, ...level, qualifier: isPlan(figure) ? toStated(figure).qualifier : undefined },
       readingId: paper.id,
       factId: figure.fact.id,
       paper: paper.title,

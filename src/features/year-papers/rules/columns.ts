@@ -4,11 +4,11 @@ import type { Area, Direction, Method, Operator } from '../../../kernel/figures.
 import { upperFirst } from '../../../kernel/format.ts';
 import { firstOf } from '../../../kernel/must-get.ts';
 import type { ScorecardRow } from '../../assessments/contract.ts';
-import { tableName } from '../../assessments/rules.ts';
+import { planQualifier, tableName } from '../../assessments/rules.ts';
 import { guessFieldsOf, measuredName, operatorOf, wantedOf } from '../../readings/rules.ts';
 import { methodFor } from '../../resolutions/rules.ts';
 import type { Stated } from '../contract.ts';
-import { isInPlay, isPlan, type Paper, toStated } from './paper.ts';
+import { isInPlay, isPlan, type Paper, signedQualifier, toStated } from './paper.ts';
 
 type Level = {
   id: string;
@@ -44,10 +44,11 @@ export const columnOfRow = (row: ScorecardRow): Column => ({
   unit: row.indicator?.unit ?? null,
   area: row.area,
   targetId: row.targetId,
-  plans: ratedFirst(row).map(({ value, valueMin, valueMax }) => ({
-    value,
-    valueMin,
-    valueMax,
+  plans: ratedFirst(row).map((baseline) => ({
+    value: baseline.value,
+    valueMin: baseline.valueMin,
+    valueMax: baseline.valueMax,
+    qualifier: signedQualifier(planQualifier(row, baseline), baseline.value),
     unit: row.indicator?.unit ?? null,
     period: row.period,
     isEstimate: false,

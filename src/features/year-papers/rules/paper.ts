@@ -81,6 +81,17 @@ export const extentIn = ({ period }: Figure, year: number): Extent => {
   return period.kind === 'year' ? 'full' : 'part';
 };
 
+const OPPOSITE = { '>': '<', '>=': '<=', '<': '>', '<=': '>=' } as const;
+
+/** Documents bound the size of a fall, and the page shows it as a negative number. */
+export const signedQualifier = (
+  qualifier: Stated['qualifier'] | null,
+  value: string | null | undefined,
+): Stated['qualifier'] => {
+  if (!qualifier || !value) return undefined;
+  return value.startsWith('-') ? OPPOSITE[qualifier] : qualifier;
+};
+
 export const toStated = ({ fact, period }: Figure): Stated => ({
   value: fact.value ?? null,
   valueMin: fact.valueMin ?? null,
@@ -89,4 +100,5 @@ export const toStated = ({ fact, period }: Figure): Stated => ({
   period: period.code,
   isEstimate: fact.measureKind === 'estimate',
   share: fact.relations.find(({ type }) => type.startsWith('pct_of'))?.value ?? null,
+  qualifier: isPlanKind(fact.measureKind) ? signedQualifier(fact.qualifier, fact.value) : undefined,
 });

@@ -13,7 +13,11 @@ import { words } from './figure-words.ts';
 /** A figure that is only compared shows its first comparison. */
 export const savedFigureText = (figure: ListedFigure, f: Format): string =>
   figureText(
-    { ...figure, share: figure.relations.find(({ type }) => type.includes('pct'))?.value ?? null },
+    {
+      ...figure,
+      qualifier: undefined,
+      share: figure.relations.find(({ type }) => type.includes('pct'))?.value ?? null,
+    },
     f,
   );
 
