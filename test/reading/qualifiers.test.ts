@@ -53,6 +53,8 @@ describe('names', () => {
     ' (ngành giáo dục chủ trì)',
     ' (kể cả trường tư thục)',
     ', ở vùng cao thấp hơn',
+    ' (ở vùng cao thấp hơn)',
+    ' (bậc tiểu học đã hoàn thành)',
   ])('“%s” limits nothing', (words) =>
     expect(read(`Tỷ lệ trường đạt chuẩn đạt 72%${words}.`)).toMatchObject([
       { indicator: 'Tỷ lệ trường đạt chuẩn', period: '2030' },

@@ -18,6 +18,7 @@ function read(text: string) {
 test.each([
   'mới tính vụ đông xuân, vụ mùa đang thu hoạch',
   'còn 4 xã chưa báo cáo',
+  'vụ mùa chưa thu hoạch xong nên chưa đưa vào',
   'tạm lấy theo số của năm ngoái',
   'phần do các hợp tác xã sản xuất',
   'số lũy kế từ khi có đề án',

@@ -44,6 +44,12 @@ const PART = [
 /** "Tỷ lệ thu gom rác [ở] nông thôn" is usually written without it. */
 const BEFORE_AREA = new RegExp(`^(?:ở|tại|trong|đối với) (?=(?:${AREAS})(?: |$))`, 'u');
 
+const without = (words: string): string => `(?![^,;.()]* (?:${words})(?![A-Za-zÀ-ỹ]))`;
+/** "(ở vùng cao thấp hơn)" is a statement of its own. */
+const NO_STATEMENT = without('hơn|nhất|vẫn|nên|khá|rất|bị');
+/** Without a preposition, so is "(vụ mùa chưa thu hoạch)". */
+const NO_VERB = NO_STATEMENT + without('chưa|đã|không|được|có|mất');
+
 const form = (kind: Qualifier['kind'], pattern: string, name = (rest: string) => rest) => ({
   kind,
   pattern: new RegExp(`^${pattern}`, 'u'),
@@ -70,13 +76,13 @@ const FORMS = [
     `(?:nếu )?(?:chỉ tính|tính riêng)(?: riêng)? ${NOT_WHOLE}(${REST})`,
     (rest) => `(riêng ${rest})`,
   ),
-  form('part', `((?:${PART})${REST})`, (rest) => rest.replace(BEFORE_AREA, '')),
+  form('part', `${NO_STATEMENT}((?:${PART})${REST})`, (rest) => rest.replace(BEFORE_AREA, '')),
   form('part', `trong (đợt \\d)${ENDS}`),
 ];
 /** An area in brackets needs no preposition: "98% (khu vực đô thị)". A sector there can be who is in charge. */
 const BRACKETED_FORMS = [
   ...FORMS,
-  form('part', `${NOT_WHOLE}(?=(?:${AREAS}|cấp (?:tỉnh|huyện|xã))[ )])(${REST})(?=\\))`),
+  form('part', `${NOT_WHOLE}${NO_VERB}(?=(?:${AREAS}|cấp (?:tỉnh|huyện|xã))[ )])(${REST})(?=\\))`),
 ];
 
 /** The qualifier that `words` begin with. */
