@@ -116,6 +116,8 @@ export const ReviewFinding = z.object({
   factIds: z.array(z.string()),
   /** The second reading of an ambiguous number. */
   otherValue: DecimalString.optional(),
+  /** The words of a note that may limit the figure. */
+  note: z.string().optional(),
 });
 export type ReviewFinding = z.output<typeof ReviewFinding>;
 

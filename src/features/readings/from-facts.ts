@@ -159,6 +159,7 @@ const toFinding = (finding: Finding, i: number, facts: readonly ReviewFact[]): R
     code: finding.code,
     message: finding.message,
     ...(finding.otherValue && { otherValue: finding.otherValue }),
+    ...(finding.note && { note: finding.note }),
     spans,
     factIds: facts
       .filter((fact) => spans.some((span) => span.start < fact.end && fact.start < span.end))

@@ -129,6 +129,8 @@ export const Question = z.object({
   place: z.string().nullable(),
   /** The name of the target whose result the figure may be. */
   target: z.string().optional(),
+  /** A note of the document that may limit a doubtful figure to a part or another time. */
+  note: z.string().optional(),
   /** Set for doubtful figures that are about no target. */
   isDetail: z.literal(true).optional(),
   /** The number of figures that are not saved until this is answered. */

@@ -70,6 +70,7 @@ type Asked = Pick<Question, 'id' | 'kind'> & {
   columns?: readonly string[];
   beside?: Question['beside'];
   place?: string | null;
+  note?: string | undefined;
   /** Figures held back until the answer, where these are more than the displayed ones. */
   waiting?: readonly Figure[];
 };
@@ -98,6 +99,7 @@ export const ask = (papers: Papers, asked: Asked, isSettled: boolean): Drafted |
       figures: asked.figures.map((figure) => toQuestionFigure(mustGet(papers, figure.readingId), figure)),
       beside: asked.beside ?? [],
       place: asked.place ?? null,
+      ...(asked.note && { note: asked.note }),
       waiting: new Set(held.map(keyOf)).size,
       answers,
       chosen: chosen?.id ?? null,

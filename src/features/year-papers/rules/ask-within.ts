@@ -1,6 +1,6 @@
 // Questions about a single document: its place and year, targets with two levels, inconsistent or uncertain figures.
 
-import { firstOf } from '../../../kernel/must-get.ts';
+import { firstOf, mustGet } from '../../../kernel/must-get.ts';
 import type { FactState, ReviewFinding } from '../../readings/contract.ts';
 import { SURE } from '../../readings/rules.ts';
 import {
@@ -197,6 +197,9 @@ export const askDoubtful = (
   beside: NonNullable<Parameters<typeof ask>[1]['beside']>,
 ): Drafted | null => {
   const first = firstOf(figures);
+  const noted = mustGet(papers, first.readingId).unreadNotes?.find(
+    (finding) => figuresOf(finding, figures).length > 0,
+  );
   return ask(
     papers,
     {
@@ -204,6 +207,7 @@ export const askDoubtful = (
       kind: 'doubtful',
       figures,
       beside,
+      note: noted?.note,
       answers: [
         { id: 'use', act: 'use', figure: null, decisions: figures.map((one) => accept(one)) },
         { id: 'drop', act: 'drop', figure: null, decisions: figures.map(leaveOut) },

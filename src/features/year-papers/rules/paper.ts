@@ -56,6 +56,8 @@ export type Paper = {
   /** Shares, growth rates and reductions stated with its figures, where they may have a subject of their own. */
   sides?: Figure[];
   findings: readonly ReviewFinding[];
+  /** The findings that quote a note. */
+  unreadNotes?: readonly ReviewFinding[];
   states: Readonly<Record<string, FactState>>;
 };
 

@@ -227,6 +227,7 @@ export const loadPapers = async (
       figures: own,
       sides: sidesOf(own),
       findings: reading.findings.filter((finding) => decidesFigures(finding, own)),
+      unreadNotes: reading.findings.filter(({ note }) => note !== undefined),
       states,
       reading,
     };

@@ -26,7 +26,7 @@ const SHOWN = 4;
 export function QuestionCard({ question, numbers, ownPlace, answering, onAnswer }: Props) {
   const t = useWords(words);
   const f = useFormat();
-  const { id, kind, figures, beside, answers } = question;
+  const { id, kind, figures, beside, note, answers } = question;
   const { readingId, factId } = itemAt(figures, 0);
   const sentences = Map.groupBy(figures, ({ readingId, quote }) => `${readingId} ${quote.text}`);
   return (
@@ -43,6 +43,7 @@ export function QuestionCard({ question, numbers, ownPlace, answering, onAnswer 
           <Evidence key={key} figures={ofSentence} />
         ))}
       </ul>
+      {note && <p>{t('limitingNote', { note })}</p>}
       {beside.length > 0 && (
         <p className="small muted">
           {t('beside')}{' '}
