@@ -11,6 +11,8 @@ import { unwrap } from '../text/clause.ts';
 const COMMENT =
   /^(?:[,;.]| -|(?= theo )) ((?:là số|chỉ gồm|chưa có số liệu|tính (?:từ đầu nhiệm|riêng trong)|theo (?:số liệu|kết quả)(?=[^,;.]*[;.])|xét trong|(?:đây|đó) (?:mới |chỉ )?là|(?:con số|số(?: liệu)?|chỉ tiêu) (?:này|trên)) (?:[^.;\n]|\.\d)+)/iu;
 const REACH = 130;
+/** Further results are doubtful too, but their notes are not quoted. */
+const MOST_FINDINGS = 100;
 
 /** A name keeps the words of a short note, or those of a qualifier. */
 function isInName(note: string, { indicator }: Draft): boolean {
@@ -27,7 +29,7 @@ function listNotes(draft: Draft, prose: Prose): readonly string[] {
 
 /** Marks these results as doubtful. */
 export function questionNotes(drafts: readonly Draft[], prose: Prose): Finding[] {
-  return drafts.flatMap((draft): Finding[] => {
+  const findings = drafts.flatMap((draft): Finding[] => {
     if (!isResult(draft) || draft.period?.length !== 4 || draft.place || draft.countedTo) return [];
     const note = listNotes(draft, prose).find(
       (words) => mayLimit(words, Number(draft.period)) && !isInName(words, draft),
@@ -37,4 +39,5 @@ export function questionNotes(drafts: readonly Draft[], prose: Prose): Finding[]
     const message = `“${draft.indicator}” có ghi chú “${note}”. Xin kiểm tra đây có phải số của cả năm, trên toàn địa bàn không.`;
     return [{ code: 'unread_note', message, note, spans: [[draft.start, draft.end]] }];
   });
+  return findings.slice(0, MOST_FINDINGS);
 }

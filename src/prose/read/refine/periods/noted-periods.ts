@@ -7,13 +7,13 @@ import { countBefore } from '../../text/spans.ts';
 
 const COUNTED =
   'số liệu|rà soát|điều tra|thống kê|quyết toán|cập nhật|chốt|tính|l(?:ũy|uỹ) kế|đến|tới|thời điểm';
-const OVER_YEARS = 'bình quân|cả|trong|từ|l(?:ũy|uỹ) kế';
+const OVER_YEARS = 'bình quân|cả|trong|từ';
 const AROUND_TIME = new RegExp(
   `^(?:(?:${COUNTED}|${OVER_YEARS}|theo|kết quả|chính thức|sơ bộ|hộ nghèo|ước|thực hiện|hết|cuối|ngày|tại|riêng|của|vào|nay) +)*$`,
   'iu',
 );
 const SAYS_COUNTED = new RegExp(COUNTED, 'iu');
-const SAYS_OVER_YEARS = new RegExp(OVER_YEARS, 'iu');
+const SAYS_OVER_YEARS = new RegExp(`${OVER_YEARS}|l(?:ũy|uỹ) kế`, 'iu');
 /** "theo giá so sánh [(năm 2010)]", "theo chuẩn nghèo đa chiều [(năm 2022)]". */
 const ENDS_WITH_YARDSTICK =
   /(?:giá (?:so sánh|cố định)|(?:theo|bộ) (?:chuẩn|tiêu chí)[^,;()]{0,30}|cùng kỳ|so với[^,;()]{0,20}) \($/u;
