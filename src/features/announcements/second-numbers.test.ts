@@ -9,6 +9,7 @@ import { createResultWriter, writeTogether } from './compose/result-writer.ts';
 import { type Announcement, contract, type Run } from './contract.ts';
 import { listRuns } from './rules.ts';
 import { findStyle } from './update/wording.ts';
+import { publicFields } from './verbs/public-facts.ts';
 
 const { newWorld } = await openSharedApp();
 
@@ -61,6 +62,14 @@ it.each([
   const fact = facts.find(({ id }) => id === run?.factId);
   expect(fact?.label.vi).toBe(label);
   expect(quotes[fact?.quote ?? -1]?.passage?.marked).toContain(number);
+});
+
+it('tells the two ends of a plan apart in public data', () => {
+  const plans = snapshot.facts.filter(({ part }) => part === 'plan').map(publicFields);
+  expect(plans.map(({ value, second }) => [value, second])).toEqual([
+    ['41', undefined],
+    ['42.5', 'max'],
+  ]);
 });
 
 it('verifies second numbers, and snapshots without them', () => {

@@ -122,6 +122,8 @@ export const PublicFact = z.object({
   id: Id,
   body: PublicBody,
   part: z.enum(FACT_PARTS),
+  /** Set for the second number of a pair, which has the `part` of the first: "44/[63]", "1 - [1,2%]". */
+  second: z.enum(['denominator', 'max']).optional(),
   name: WordsSchema,
   label: WordsSchema,
   text: WordsSchema,

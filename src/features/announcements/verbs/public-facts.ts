@@ -34,6 +34,7 @@ const OTHER_LEVELS = new Set(['plan_value', 'prior_value', 'other_value', 'previ
 export const publicFields = (fact: Fact) => ({
   id: fact.id,
   part: fact.part,
+  ...(fact.second && { second: fact.second }),
   name: fact.name,
   label: factLabel(fact),
   text: factText(fact),
