@@ -49,5 +49,9 @@ test.each([
   expect(read(`Sản lượng lúa đạt 21.480 tấn${comment}`).isSure).toBe(isSure),
 );
 
-test('a note that a rule has read raises no question', () =>
-  expect(read('Sản lượng lúa đạt 21.480 tấn (không tính lúa nương).')).toEqual({ isSure: true, notes: [] }));
+test.each([
+  'Sản lượng lúa đạt 21.480 tấn (không tính lúa nương).',
+  'Sản lượng lúa (không tính lúa nương) đạt 21.480 tấn.',
+])('a note that is in the name raises no question: “%s”', (text) =>
+  expect(read(text)).toEqual({ isSure: true, notes: [] }),
+);

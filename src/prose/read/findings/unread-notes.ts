@@ -17,7 +17,7 @@ const MOST_FINDINGS = 100;
 /** A name keeps the words of a short note, or those of a qualifier. */
 function isInName(note: string, { indicator }: Draft): boolean {
   const words = readQualifier(`${lowerFirst(note)})`, true)?.words ?? note;
-  return indicator.toLowerCase().includes(words.toLowerCase());
+  return [note, words].some((one) => indicator.toLowerCase().includes(one.toLowerCase()));
 }
 
 function listNotes(draft: Draft, prose: Prose): readonly string[] {
