@@ -116,11 +116,18 @@ describe('comparing units', () => {
     });
   });
 
-  it('does not restate ranks and shows the reason', async () => {
+  it('keeps a search typed while the indicators load, and shows why ranks are not restated', async () => {
     await app.withPage(WHO, WIDE, async (page) => {
+      const typed = Promise.withResolvers<void>();
+      await page.route('**/api/indicators?*', (route) => typed.promise.then(() => route.continue()));
       await page.goto('/app/insights/compare?geo=restated');
-      await page.getByRole('combobox', { name: 'Chỉ tiêu' }).fill('Thứ hạng');
-      await page.getByRole('option', { name: 'Thứ hạng cải cách hành chính' }).click();
+      const indicator = page.getByRole('combobox', { name: 'Chỉ tiêu' });
+      await indicator.fill('Thứ hạng');
+      typed.resolve();
+      const option = page.getByRole('option', { name: 'Thứ hạng cải cách hành chính' });
+      await option.waitFor();
+      expect(await indicator.inputValue()).toBe('Thứ hạng');
+      await option.click();
       await page.getByText('không có cách cộng hạng').waitFor();
     });
   });

@@ -37,15 +37,18 @@ export function CompareFilters({ data }: { data: Comparison | null }) {
   const go: Go = (change) =>
     void navigate({ to: '/insights/compare', search: { ...search, ...change }, replace: true });
   const all = catalogue.data?.indicators ?? [];
+  // The select writes the name of its value over a typed search when that option arrives, so it is there from the start.
+  const offered = catalogue.data || !data ? all : [data.indicator];
   const chosen = all.find(({ id }) => id === search.of);
   const divisors = all.filter(({ id, unitAggregation }) => id !== search.of && unitAggregation === 'sum');
-  const named = (of: typeof all) => of.map((one) => ({ value: one.id, label: indicatorName(one, lang) }));
+  const named = (of: Comparison['indicator'][]) =>
+    of.map((one) => ({ value: one.id, label: indicatorName(one, lang) }));
   return (
     <FilterBar active={[search.kind, search.period, search.geo, search.per].filter(Boolean).length}>
       <Select
         label={t('indicator')}
         searchable
-        data={named(all)}
+        data={named(offered)}
         value={search.of ?? null}
         onChange={(of) => of && go({ of, period: undefined, per: undefined, rank: undefined })}
         style={{ flexBasis: 280 }}
