@@ -126,3 +126,19 @@ test.each([
   const text = `Tòng quân năm 2026\n27/02/2026\n${opening} Năm nay huyện có 75 thanh niên nhập ngũ, đạt 100% chỉ tiêu.`;
   expect(readFacts(text).measures).toMatchObject([{ value: '75', kind, period: '2026' }]);
 });
+
+test.each([
+  ['Tính cả 5 năm qua', '2022/2026'],
+  ['Tính chung cả 3 năm', '2024/2026'],
+  ['Gộp hai năm', '2025/2026'],
+  ['Tính cả năm qua', '2026'],
+])('"%s" sums %s', (words, period) =>
+  expect(last(`${words}, xã đã làm mới 18 km đường.`)?.period).toBe(period),
+);
+
+test.each([
+  ['Tỷ lệ che phủ rừng chính thức là 41%.', 'Tỷ lệ che phủ rừng'],
+  ['Tỷ lệ lao động phi chính thức là 41%.', 'Tỷ lệ lao động phi chính thức'],
+  ['Có 410/500 đảng viên được xếp loại tốt, tỷ lệ 82%.', 'tỷ lệ đảng viên được xếp loại tốt'],
+  ['Xét kết nạp 90 quần chúng ưu tú vào Đảng, trong đó có 7 học sinh.', 'kết nạp đảng viên là học sinh'],
+])('the last figure of "%s" is named "%s"', (text, name) => expect(last(text)?.indicator).toBe(name));

@@ -1,7 +1,7 @@
 // A figure that replaces one reported earlier: "đã ghi 2.535 tấn, nay sửa là 2.583 tấn", "đạt 112 tỷ đồng (số ước đã
 // báo cáo là 106 tỷ đồng)". The old figure is kept as a comparison, never as a measure.
 import { EARLIER_REPORT } from '../../facts.ts';
-import type { Site } from '../site.ts';
+import type { Draft, Site } from '../site.ts';
 import { endOf, startOf } from '../text/spans.ts';
 import type { Sentence } from '../tokens/items.ts';
 import { attachRelation } from './attach.ts';
@@ -29,29 +29,45 @@ export function isWithdrawn(text: string, sentence: Sentence, next: Sentence | u
   );
 }
 
+const AGAINST_LEVEL = /(?:hơn|so với|vượt) (?:mức|(?:con )?số)( ước(?: tính)?)? $/u;
+const AS_ESTIMATED = /^ (?:(?:đã |được )*(?:báo cáo|ước)|trước đó)/u;
+/** A figure further from the result is a difference. */
+const MOST_REVISED = 0.2;
+
+/** "đạt 395 tỷ đồng, nhỉnh hơn mức ước [386 tỷ đồng] đã báo cáo hồi tháng 12". */
+function quotesEstimate({ figure }: Site, open: Draft, before: string, after: string): boolean {
+  const against = AGAINST_LEVEL.exec(before);
+  return (
+    against !== null &&
+    (against[1] !== undefined || AS_ESTIMATED.test(after)) &&
+    figure.unit.text === open.unit &&
+    Math.abs(Number(figure.value) / Number(open.value) - 1) < MOST_REVISED
+  );
+}
+
+/** The words up to there say where the earlier figure was reported, and name no measure. */
+function endOfClause({ items, tail }: Site): number {
+  const end = items.findIndex(({ t }, i) => i >= tail.to && (t === 'mark' || t === 'figure'));
+  return items[end]?.t === 'mark' ? end : tail.to;
+}
+
 /** Returns the next item, or null where the figure corrects nothing. */
 export function readCorrection(site: Site): number | null {
   const { items, at, figure, tail, text, index } = site;
   const { open } = site.shared;
   if (open?.sentence !== index || open.value === undefined || figure.value === undefined) return null;
+  const start = startOf(items, at);
+  const before = text.slice(Math.max(open.end, start - MOST_WORDS), start);
+  const after = text.slice(endOf(items, at), endOf(items, at) + MOST_WORDS);
+  const earlier = { type: 'other_value', unit: figure.unit.text, basis: EARLIER_REPORT } as const;
   const isEarlierReport =
-    IN_EARLIER_REPORT.test(text.slice(endOf(items, at), endOf(items, at) + MOST_WORDS)) ||
-    (at + 2 >= items.length && CHANGED_FROM.test(text.slice(open.end, startOf(items, at))));
-  if (isEarlierReport && COMPARES.test(text.slice(open.end, startOf(items, at)))) {
-    const value = figureValue(figure, false);
-    attachRelation(site, open, {
-      type: 'other_value',
-      unit: figure.unit.text,
-      basis: EARLIER_REPORT,
-      ...value,
-    });
-    return tail.to;
+    IN_EARLIER_REPORT.test(after) || (at + 2 >= items.length && CHANGED_FROM.test(before));
+  if ((isEarlierReport && COMPARES.test(before)) || quotesEstimate(site, open, before, after)) {
+    attachRelation(site, open, { ...earlier, ...figureValue(figure, false) });
+    return endOfClause(site);
   }
   const isOfShare = figure.unit.text === '%' && open.relations.at(-1)?.type === 'share_pct';
   if (open.unit !== figure.unit.text && !isOfShare) return null;
-  const start = startOf(items, at);
-  const before = text.slice(Math.max(open.end, start - MOST_WORDS), start);
-  const earlier = { type: 'other_value', unit: figure.unit.text, basis: EARLIER_REPORT } as const;
   if (REPLACED.test(before)) {
     attachRelation(site, open, { ...earlier, ...figureValue(figure, false) });
     return tail.to;

@@ -272,6 +272,9 @@ function grownSector(site: Site): string | null {
 
 const QUALIFIED = /^(?!số |tổng )\p{Ll}.* (?:được|đạt) .*(?:chuẩn|văn hóa)/u;
 
+/** The rate of "đảng viên được xếp loại tốt" is not that of "đảng viên". */
+const GRADED = /^(?!số |tổng )\p{Ll}\S*(?: \S+){0,4} (?:đã |đang )?(?:được|có) \S+ \S/u;
+
 const BARE_RATE = /^t[ỷỉ] lệ$/iu;
 const BARE_GROWTH = /^(?:tốc độ tăng|(?:tốc độ |mức )?tăng trưởng)(?: bình quân| trung bình)?$/iu;
 const MAY_BE_BARE = anyOf([SIZED_AFTER_COMMA, DIMENSION, BARE_RATE, BARE_GROWTH]);
@@ -292,8 +295,10 @@ function sizeOrRate(site: Site, name: string): string | null {
   // "còn 900 hộ nghèo, tỷ lệ 6%": the share of what was counted
   const counted = site.shared.open;
   const isRate = BARE_RATE.test(name);
-  if (isRate && counted?.sentence === site.index && counted.unit !== '%')
-    return `${name} ${QUALIFIED.test(counted.indicator) ? counted.indicator : (aboutOf(counted.indicator) ?? '')}`.trim();
+  if (isRate && counted?.sentence === site.index && counted.unit !== '%') {
+    const keepsName = QUALIFIED.test(counted.indicator) || GRADED.test(counted.indicator);
+    return `${name} ${keepsName ? counted.indicator : (aboutOf(counted.indicator) ?? '')}`.trim();
+  }
   // "Ngành dịch vụ giữ vai trò chủ đạo, [tăng trưởng bình quân] đạt 8%"
   const grown = BARE_GROWTH.test(name) ? grownSector(site) : null;
   if (grown !== null) return `${name} ${grown}`;

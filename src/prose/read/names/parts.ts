@@ -16,6 +16,8 @@ const PROPERTY =
 const WHOLE_SCOPE =
   /,? (?:(?:trong |của |trên )?(?:cả nước|toàn (?:tỉnh|huyện|xã|thành phố))|(?:đối với|ở|tại) .*|(?:khu vực )?(?:thành thị|đô thị|nông thôn|nội thành|ngoại thành)|(?:các )?(?:huyện|xã) (?:nghèo|đặc biệt khó khăn))$/u;
 
+const CANDIDATES = /^.* quần chúng.* Đảng$/u;
+
 export function underWhole({ region, shared, figure, index }: Site, name: string): string {
   const { open, parent } = shared;
   const school =
@@ -24,9 +26,10 @@ export function underWhole({ region, shared, figure, index }: Site, name: string
       : null;
   if (school !== null) return school;
   // "kết nạp 158 đảng viên, trong đó có 9 học sinh"
-  const isAdmitted = shared.part && parent?.sentence === index && /^kết nạp/iu.test(parent.indicator);
+  const isAdmitted =
+    shared.part && parent?.sentence === index && /^(?:xét )?kết nạp/iu.test(parent.indicator);
   if (isAdmitted && /^(?:số )?(?:học sinh|sinh viên|người|đoàn viên|công nhân)/u.test(name))
-    return `${parent.indicator} là ${name.replace(/^(?:người là|số) /u, '')}`;
+    return `${parent.indicator.replace(CANDIDATES, 'kết nạp đảng viên')} là ${name.replace(/^(?:người là|số) /u, '')}`;
   const isCatch = /^(?:tổng )?sản lượng (?:khai thác|đánh bắt|nuôi trồng)$/iu.test(name);
   if (isCatch && /th[uủ][yỷ] sản/u.test(`${parent?.indicator} ${open?.indicator}`)) return `${name} thủy sản`;
   // "Riêng năm nay cấp phép cho 6 dự án" after a number of firms

@@ -231,6 +231,12 @@ const LEFTOVERS: readonly Leftover[] = [
     pattern:
       /(?<=^(?:t[ỷỉ] lệ|độ|tổng (?!số)|thu|chi|sản lượng|diện tích|giá trị|kim ngạch|doanh thu|giải ngân).{4,}) (?:trong năm qua|sau đối chiếu|rốt cuộc|(?:theo|trên) (?:hệ thống )?tabmis)$/iu,
   },
+  // "Tỷ lệ tham gia bảo hiểm y tế [chính thức]", unlike "số đảng viên chính thức"
+  {
+    cue: / chính thức$/u,
+    pattern:
+      /(?<=^(?:t[ỷỉ] lệ|độ|tổng (?!số)|thu|chi|sản lượng|diện tích|giá trị|kim ngạch|doanh thu).{4,})(?<!phi|không|viên|triển|việc làm|vực|lao động|kênh) chính thức$/iu,
+  },
   // "[Tỉnh] lao động đi làm việc ở nước ngoài", "[người lớp] đào tạo nghề"
   {
     cue: /lao động đi | lớp (?:đào|dạy)/u,
@@ -361,7 +367,7 @@ const LEFTOVERS: readonly Leftover[] = [
   {
     cue: /uần chúng/u,
     pattern:
-      /^(?:(?:làm lễ |tổ chức (?:lễ )?)?kết nạp (?:được |cho )?quần chúng(?: ưu tú)?|(?:số )?quần chúng(?: ưu tú)? (?:(?:đã|vinh dự|được) )*(?:kết nạp|đứng|gia nhập))(?: vào| trong)?(?: hàng ngũ)?(?: của)? Đảng$|^kết nạp quần chúng ưu tú$/iu,
+      /^(?:(?:làm lễ |xét |tổ chức (?:lễ )?)?kết nạp (?:được |cho )?quần chúng(?: ưu tú)?|(?:số )?quần chúng(?: ưu tú)? (?:(?:đã|vinh dự|được) )*(?:kết nạp|đứng|gia nhập))(?: vào| trong)?(?: hàng ngũ)?(?: của)? Đảng$|^kết nạp quần chúng ưu tú$/iu,
     by: 'kết nạp đảng viên',
   },
 ];

@@ -11,6 +11,7 @@ import { addsUpOverYears } from './years-of-work.ts';
 
 const COUNT = `(?:hơn |gần |đúng |tròn |khoảng )?(\\d{1,2}|${NUMBER_WORDS.join('|')})`;
 const YEARS = `${COUNT}( năm| mươi năm| thập (?:kỷ|niên))`;
+const SUMMING = '(?:tính|cộng|gộp)(?: chung| gộp| ra| lại| dồn)?';
 const CLAUSE = '(?<=^|[,;:(“"] ?|(?:còn|nếu|nếu như|khi|nhớ|riêng|chỉ|mới) )';
 
 const lastYears = (year: number, count: number): string | null =>
@@ -44,7 +45,12 @@ const WORDINGS: readonly Wording[] = [
   wording('năm kia', (year) => String(year - 2)),
   wording('(?:hồi |vào |ở |thời điểm )?đầu nhiệm kỳ', (year) => String(termStart(year) - 1)),
   wording('(?:trong |ở |cả )?(?:nhiệm kỳ|giai đoạn) trước', (year) => lastYears(termStart(year) - 1, TERM)),
-  wording(`(?:trong |trong vòng |suốt )?${YEARS} (?:gần đây|(?:trở )?lại đây|(?:vừa )?qua)`, lastYears, true),
+  wording(
+    `(?:${SUMMING} )?(?:trong |trong vòng |suốt )?(?:cả )?${YEARS} (?:gần đây|(?:trở )?lại đây|(?:vừa )?qua)`,
+    lastYears,
+    true,
+  ),
+  wording(`(?:${SUMMING}(?: trong)?(?: cả)?|(?:trong )?cả) ${YEARS}(?! tới| \\d| nữa)`, lastYears, true),
   wording(
     `(?:sau|qua|trong|trong vòng|tổng kết|sơ kết|nhìn lại) ${YEARS}(?! tới| \\d| nữa)`,
     lastYears,

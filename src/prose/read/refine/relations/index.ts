@@ -8,7 +8,7 @@ import { findBracketedPlans } from './bracketed-plans.ts';
 import { markCumulative } from './cumulative.ts';
 import { signContributions } from './growth-parts.ts';
 import { inferBases } from './implied-bases.ts';
-import { addLastYearValues } from './last-year-values.ts';
+import { addLastYearValues, separatePairedYears } from './last-year-values.ts';
 import { continueFalls } from './listed-falls.ts';
 import { findPlansBeforeResults, findPlansByShares, findQuotedPlans } from './plans-before-results.ts';
 import { settleReferenceLevels } from './reference-levels.ts';
@@ -35,6 +35,7 @@ export const RELATION_STEPS: readonly Step[] = [
   returnGrowthToCounts,
   dropOtherComparisons,
   continueFalls,
+  separatePairedYears,
   addLastYearValues,
   markAddedBeforeTotal,
   continueAdditions,

@@ -1,4 +1,4 @@
-// The value that a result started from is last year's, where no year is printed with it.
+// Last year's value where no year is printed with it: the one that a result started from, or the second of a pair.
 import type { Relation } from '../../../facts.ts';
 import { type Draft, isResult, type Step } from '../../site.ts';
 import type { Item, Sentence } from '../../tokens/items.ts';
@@ -37,6 +37,38 @@ function findStart(draft: Draft, sentence: Sentence, text: string): Relation | n
         (own.text === '' && time.endsWith(String(Number(period) - (time.startsWith('đầu') ? 0 : 1))));
   return isOfLastYear ? { type: 'prior_value', value, ...(unit && { unit }) } : null;
 }
+
+/** In points: the rounding of a printed percentage. */
+const MOST_OFF = 0.1;
+const BESIDE_LAST_YEAR = /^ so (?:với )?(?:cùng kỳ|năm trước)/u;
+
+/** Police reports print the cases of two years like a share: "68 vụ, giảm 8,1% ([68/74] vụ)". */
+function isPairOfYears({ numerator, denominator }: Relation, draft: Draft, text: string): boolean {
+  if (numerator !== draft.value || draft.unit === '%') return false;
+  const change = Number(numerator) - Number(denominator);
+  const agrees = ({ type, value }: Relation): boolean =>
+    (type === 'yoy_abs' && Number(value) === change) ||
+    (type === 'yoy_pct' && Math.abs(Number(value) - (100 * change) / Number(denominator)) < MOST_OFF);
+  const { at = 0, unit = '' } = draft;
+  const pair = `${numerator}/${denominator} ${unit}`;
+  const isSaid = text.startsWith(pair, at) && BESIDE_LAST_YEAR.test(text.slice(at + pair.length, draft.end));
+  return change !== 0 && (isSaid || draft.relations.some(agrees));
+}
+
+export const separatePairedYears: Step = (drafts, { text }) => {
+  for (const draft of drafts) {
+    const pair = draft.relations.find(({ type }) => type === 'ratio');
+    const isPlanned = draft.relations.some(({ type }) => type === 'pct_of_plan' || type === 'prior_value');
+    if (pair === undefined || isPlanned || !isPairOfYears(pair, draft, text)) continue;
+    const prior = {
+      type: 'prior_value',
+      value: pair.denominator,
+      unit: draft.unit,
+      span: pair.span,
+    } as const;
+    draft.relations = draft.relations.map((one) => (one === pair ? prior : one));
+  }
+};
 
 export const addLastYearValues: Step = (drafts, { text, sentences }) => {
   for (const draft of drafts) {

@@ -90,6 +90,15 @@ const isBracketedShare = ({ type, value, span }: DraftRelation, { unit }: Draft,
   Number(value) < -LEAST_OF_PLAN &&
   /\([\d,]+%$/.test(text.slice((span?.start ?? 1) - 1, span?.end));
 
+const REACHES_PLAN =
+  /((?:chưa|không) )?(?:đạt|hoàn thành|vượt)(?: được| mức| (?:chỉ tiêu|mục tiêu|kế hoạch|nghị quyết|kh|nq)(?: năm| giao| đề ra)*)+(?<!được|mức) (?:trên |dưới |từ )?$/u;
+
+/** "92,9%, chưa đạt chỉ tiêu [93,5%]". Only in "đạt chỉ tiêu 100%" or more can the figure be a share of the plan. */
+function isPlanOfRate({ type, value }: DraftRelation, { unit }: Draft, before: string): boolean {
+  const reaches = type === 'pct_of_plan' && unit === '%' ? REACHES_PLAN.exec(before) : null;
+  return reaches !== null && (reaches[1] !== undefined || Number(value) < 100);
+}
+
 /** The level that a relation took for a difference or a share. */
 function levelIn(
   relation: DraftRelation,
@@ -106,6 +115,7 @@ function levelIn(
   if (isBracketedLevel(relation, result, item, context.text))
     return { kind: relation.type.includes('plan') ? 'plan' : 'prior', item };
   const around = surround(item, result, context);
+  if (isPlanOfRate(relation, result, around.before)) return { kind: 'plan', item };
   if (
     !mayBeLevel(relation, result, around.before) ||
     STATES_CHANGE.test(around.before) ||
