@@ -8,6 +8,7 @@ import { nextSection } from './compose/next-year.ts';
 import { createResultWriter, writeTogether } from './compose/result-writer.ts';
 import { type Announcement, contract, type Run } from './contract.ts';
 import { listRuns } from './rules.ts';
+import { isUnchanged } from './update/digest.ts';
 import { findStyle } from './update/wording.ts';
 import { publicFields } from './verbs/public-facts.ts';
 
@@ -78,6 +79,12 @@ it('verifies second numbers, and snapshots without them', () => {
   expect(checkSnapshot(snapshot)).toEqual([]);
   expect(checkSnapshot({ ...snapshot, facts: facts.filter(({ second }) => !second) })).toEqual([]);
   expect(checkSnapshot({ ...snapshot, facts: forged })).toHaveLength(4);
+});
+
+it('does not call a snapshot outdated only because it lacks second numbers', () => {
+  const older = { ...snapshot, facts: snapshot.facts.filter(({ second }) => !second) };
+  const revised = { ...snapshot, facts: snapshot.facts.map((fact) => ({ ...fact, value: '1' })) };
+  expect([isUnchanged(older, snapshot), isUnchanged(older, revised)]).toEqual([true, false]);
 });
 
 it('counts an older sentence with a plain denominator as composed', () => {

@@ -4,13 +4,10 @@ import type { Context } from '../../../store/context.ts';
 import {
   buildSnapshot,
   type Fact,
-  factKey,
   getSnapshotContent,
   getSnapshotHead,
-  type SnapshotContent,
   storeSnapshot,
 } from '../../assessments/index.ts';
-import { sha256Of } from '../../documents/index.ts';
 import { getResolutionHead } from '../../resolutions/index.ts';
 import type { Verb } from '../../slice.ts';
 import { createResultWriter } from '../compose/result-writer.ts';
@@ -24,31 +21,13 @@ import {
 import { loadFacts, readAnnouncement } from '../queries/read-announcement.ts';
 import { updateAnnouncement } from '../queries/update-announcement.ts';
 import { listFactIds } from '../rules.ts';
+import { digestOf, isUnchanged } from '../update/digest.ts';
 import { updateContent } from '../update/update-content.ts';
 import { requireRevision } from './require-revision.ts';
 
 const getLastAmendmentId = async (ctx: Context, id: string): Promise<string> => {
   const { replacedById } = await getResolutionHead(ctx.db, id);
   return replacedById ? getLastAmendmentId(ctx, replacedById) : id;
-};
-
-/** Equal for two snapshots that state the same, whenever they were taken. */
-const digestOf = ({ facts, rows, results }: SnapshotContent): string => {
-  const lines = [
-    ...facts.map((one) => [factKey(one), one.name.vi, one.value, one.unit, one.band, one.kind, one.vintage]),
-    ...rows.filter(({ declared }) => declared).map(({ targetId, declared }) => [targetId, declared?.reason]),
-    ...results
-      .filter((one) => one.qualifier ?? one.approx)
-      .map((one) => [one.subjectId, one.qualifier, one.approx]),
-  ].map((fields) => fields.join());
-  return sha256Of(Buffer.from(lines.sort().join('\n')));
-};
-
-/** Snapshots of earlier versions lack the second numbers of pairs, which is no change of the figures. */
-const isUnchanged = (frozen: SnapshotContent, current: SnapshotContent): boolean => {
-  const hasSeconds = frozen.facts.some(({ second }) => second);
-  const facts = current.facts.filter(({ second }) => hasSeconds || !second);
-  return digestOf({ ...current, facts }) === digestOf(frozen);
 };
 
 /** Next year's targets are frozen in a snapshot of that year. */
