@@ -132,7 +132,9 @@ export const sentenceRuns = (
     const before = groups[i - 1];
     const period = periodAfter(groups.slice(0, i), options.period);
     const nameless = repeatsName(group, before);
-    const runs = groupRuns(group, { lang, style, period, nameless });
+    // Clauses that share words have one day.
+    const own = shared[i] && group.main ? { ...group, main: { ...group.main, countedTo: undefined } } : group;
+    const runs = groupRuns(own, { lang, style, period, nameless });
     if (!before) return runs;
     // "Giảm 2%, [giảm] còn 8%"
     const repeated =

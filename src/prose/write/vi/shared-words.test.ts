@@ -48,6 +48,16 @@ test('the victims follow their accidents, each with its own comparison', () => {
   );
 });
 
+test('accidents and their victims have one day of counting', () => {
+  const counted = { countedTo: '2030-12-14' };
+  expect(
+    written(
+      measure('Vụ tai nạn giao thông', '33', 'vụ', counted),
+      measure('Tai nạn giao thông làm chết người', '24', 'người', counted),
+    ),
+  ).toBe('Tính đến ngày 14/12/2030, có 33 vụ tai nạn giao thông, làm chết 24 người.');
+});
+
 test('the victims of other accidents keep their subject', () => {
   const text = written(
     measure('Vụ tai nạn lao động', '3', 'vụ'),
