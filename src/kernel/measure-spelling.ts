@@ -5,6 +5,7 @@ const COUNTED = '(?:đồng|đ|vnđ|vnd|usd|người|lượt|tấn|kwh|con|cây|
 const MONEY = '(?:đồng|đ|vnđ|vnd)(?!\\p{L})';
 
 const SCALES: readonly [RegExp, string][] = [
+  [/^đ\/c$/iu, 'đồng chí'],
   [/^(?:1(?:[., ]?000){3}|10(?:\^9|⁹))\s*(?=\p{L})/u, 'tỷ '],
   [/^(?:1(?:[., ]?000){2}|10(?:\^6|⁶))\s*(?=\p{L})/u, 'triệu '],
   [/^100[., ]?000\s*(?=\p{L})/u, 'trăm nghìn '],

@@ -71,6 +71,8 @@ const NAMED: Record<string, [number, string]> = {
   'đảng viên': [0, 'người'],
   'đồng chí': [0, 'người'],
   'quần chúng': [0, 'người'],
+  'đối tượng': [0, 'người'],
+  sp: [0, 'sản phẩm'],
   'thanh niên': [0, 'người'],
   'tân binh': [0, 'người'],
   'việc làm': [0, 'người'],
@@ -118,8 +120,8 @@ const NAMED: Record<string, [number, string]> = {
   ngđ: [0, 'ngày đêm'],
 };
 
-/** Ignored in the denominator: "per year" or "per month" repeats the period of the figure and is not a base unit. */
-const TIMES = new Set(['năm', 'tháng', 'quý', 'year', 'month', 'quarter']);
+/** Ignored in the denominator: "per year" or "per season" repeats the period of the figure and is not a base unit. */
+const TIMES = new Set(['vụ', 'năm', 'tháng', 'quý', 'year', 'month', 'quarter']);
 
 const readPart = (text: string): Measure => {
   const pure = PURE[text];

@@ -93,3 +93,40 @@ test.each([
     'actual 2026',
   ]);
 });
+
+const periodOfLast = (title: string, day: string, body: string) =>
+  readFacts(
+    `UBND TỈNH AN SƠN\nSố: 9/BC-UBND\nAn Sơn, ngày ${day} năm 2026\nBÁO CÁO\n${title}\n${body}`,
+  ).measures.at(-1)?.period;
+
+test.each([
+  'Thu ngân sách được 40 tỷ đồng; ước cả năm 55 tỷ đồng.\nGiao quân năm 2026 được 80 thanh niên.',
+  'Thu ngân sách ước cả năm đạt 55 tỷ đồng.',
+])('a report on nine months goes on with them after "%s"', (before) =>
+  expect(
+    periodOfLast('Tình hình kinh tế - xã hội 9 tháng năm 2026', '02 tháng 10', `${before} Xảy ra 7 vụ cháy.`),
+  ).toBe('2026-9M'),
+);
+
+test.each([
+  ['Tỷ lệ trường đạt chuẩn chỉ được 55%.', '2026'],
+  ['Vốn sự nghiệp mới chi 30 tỷ đồng.', '2026-10M'],
+])('after the disbursement so far, "%s" is of %s', (next, period) =>
+  expect(
+    periodOfLast('Tổng kết năm 2026', '03 tháng 12', `Giải ngân đến ngày 31/10 đạt 480 tỷ đồng. ${next}`),
+  ).toBe(period),
+);
+
+test('the revenue of one month does not date the parts of the year’s revenue', () =>
+  expect(
+    measuresInReview(
+      'Khép lại năm 2026, thu ngân sách đạt 900 tỷ đồng. Chỉ riêng tháng 12, số thu đã là 120 tỷ đồng. Tiền sử dụng đất đạt 340 tỷ đồng.',
+    ).map(({ period }) => period),
+  ).toEqual(['2026', '2026-12', '2026']));
+
+test('a plan that ends one sentence does not make the next figure a plan', () =>
+  expect(
+    measuresInReview(
+      'Giao quân đạt 100% chỉ tiêu. Phạm pháp hình sự xảy ra 40 vụ, khám phá 30 vụ, đạt 75%.',
+    ).map(({ kind }) => kind),
+  ).not.toContain('plan'));

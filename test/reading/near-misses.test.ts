@@ -141,4 +141,30 @@ test.each([
   ['Tỷ lệ lao động phi chính thức là 41%.', 'Tỷ lệ lao động phi chính thức'],
   ['Có 410/500 đảng viên được xếp loại tốt, tỷ lệ 82%.', 'tỷ lệ đảng viên được xếp loại tốt'],
   ['Xét kết nạp 90 quần chúng ưu tú vào Đảng, trong đó có 7 học sinh.', 'kết nạp đảng viên là học sinh'],
+  ['Thu 90 tấn lúa; tính riêng vụ mùa, sản lượng lúa đạt 40 tấn.', 'sản lượng lúa vụ mùa'],
+  ['Về tai nạn giao thông, xảy ra 90 vụ.', 'vụ tai nạn giao thông'],
+  ['Xây 90 căn nhà cho hộ nghèo khó khăn về nhà ở.', 'Xây căn nhà cho hộ nghèo'],
+  ['Quỹ “Vì biển, đảo quê hương” đạt 90 triệu đồng.', 'Quỹ “Vì biển, đảo quê hương”'],
+  [
+    'Tỷ lệ phá án đạt 85%, trong đó án rất nghiêm trọng, đặc biệt nghiêm trọng đạt 96%.',
+    'Tỷ lệ phá án rất nghiêm trọng và đặc biệt nghiêm trọng',
+  ],
+  ['Kéo 9 km ống, lắp đồng hồ miễn phí cho hộ nghèo, nhờ đó 97% hộ dân có nước máy.', 'hộ dân có nước máy'],
+  ['Tỷ lệ che phủ rừng: ổn định ở mức 52%.', 'Tỷ lệ che phủ rừng'],
+  ['Mức tăng dân số tự nhiên là 0,9%.', 'Tỷ lệ tăng dân số tự nhiên'],
+  ['Tỷ lệ hộ có nước máy 80%, riêng các xã vùng hạ 70%.', 'Tỷ lệ hộ có nước máy các xã vùng hạ'],
+  ['Tỷ lệ trẻ SDD (cân nặng/tuổi) là 12%, thể thấp còi 21%.', 'Tỷ lệ trẻ SDD thể thấp còi'],
 ])('the last figure of "%s" is named "%s"', (text, name) => expect(last(text)?.indicator).toBe(name));
+
+test.each([
+  ['Kinh tế Long An tăng trưởng 6%.', 'Long An'],
+  ['Doanh nghiệp Long An xuất khẩu 6 tỷ USD.', 'Long An'],
+  ['Huyện bán sang Long An 500 tấn rau.', undefined],
+  ['Kinh tế Bình Hà tăng trưởng 6%.', undefined],
+])('in an article on a district, the place of "%s" is %s', (sentence, place) => {
+  const text = `Bình Hà về đích\n05/01/2027\n\nNăm 2026, huyện Bình Hà thu ngân sách 900 tỷ đồng. ${sentence}`;
+  expect(readFacts(text, { home: 'Huyện Bình Hà' }).measures[1]).toSatisfy((one) => one.place === place);
+});
+
+test('the month of an earlier forecast is not that of the result', () =>
+  expect(last('Dù không được như dự tính hồi tháng 10, sản lượng cá đạt 870 tấn.')?.period).toBe('2026'));

@@ -25,6 +25,8 @@ test.each([
   'cao hơn mức ước tính 610 tỷ đồng trước đó',
   'tăng so với số ước 610 tỷ đồng tại kỳ họp cuối năm',
   'cao hơn con số 610 tỷ đồng đã báo cáo',
+  'nhỉnh hơn mức huyện tự ước tính là 610 tỷ đồng',
+  'chứ không phải là 610 tỷ đồng như ước tính',
 ])('"%s" quotes an estimate, and the share after it is that of the result', (words) => {
   expect(measuresInReview(`Thu ngân sách đạt 628 tỷ đồng, ${words}, bằng 97% dự toán.`)).toMatchObject([
     {
@@ -36,6 +38,11 @@ test.each([
     },
   ]);
 });
+
+test('a figure that was not reached is no result', () =>
+  expect(relationsOf('Thu ngân sách đạt 92 tỷ đồng chứ không được 96 tỷ đồng theo kế hoạch.')).toEqual([
+    'plan_value 96',
+  ]));
 
 test('a small amount after "hơn số ước" is a difference', () =>
   expect(relationsOf('Thu ngân sách đạt 628 tỷ đồng, cao hơn số ước 18 tỷ đồng.')).toEqual([
@@ -53,3 +60,20 @@ test.each(['45 vụ, giảm 10% (45/50 vụ)', '45/50 vụ, giảm 5 vụ', '45/
 
 test('a pair that the change does not explain stays a ratio', () =>
   expect(relationsOf('Điều tra, khám phá 45/50 vụ, tăng 3 vụ.')).toEqual(['ratio 50', 'yoy_abs 3']));
+
+test.each([
+  [
+    'Xảy ra 90 vụ tai nạn, làm chết 45 người, bị thương 60 người; số người chết giảm 10% (giảm 5 người).',
+    ['', 'yoy_pct yoy_abs', ''],
+  ],
+  ['Làm rõ 80/100 vụ, bắt 150 đối tượng, đạt tỷ lệ 80%.', ['ratio share_pct', '']],
+])('the last comparison in "%s" is that of an earlier figure', (text, types) =>
+  expect(measuresInReview(text).map(({ relations }) => relations.map(({ type }) => type).join(' '))).toEqual(
+    types,
+  ),
+);
+
+test('an average growth is no difference of the amount', () =>
+  expect(
+    relationsOf('Giá trị sản xuất đạt 900 tỷ đồng, tăng 12%, cao hơn mức bình quân 9% của cả nước.'),
+  ).toEqual(['yoy_pct 12']));

@@ -46,7 +46,7 @@ const REMEDY = spelled(
   '(?<!chưa |không |được |hạn |gian |chậm )(?:điều trị|hồi phục|phục hồi|thu hồi|xử lý(?! kỷ| nước| rác| chất)|giải quyết|hòa giải|khám phá|làm rõ|hỏa táng|mua (?:thẻ|bảo hiểm|bhyt)|nhận (?:học bổng|quà|hỗ trợ))',
 );
 const ACTS_FIRST =
-  /^(?:(?:tổng|số|t[ỷỉ] lệ|mức|tốc độ|tiền|kinh phí|hộ|nhà) )*(?:(?:kéo |cắt )?giảm(?! còn| xuống)|rút ngắn|x[oó][aá]|xử lý|giải quyết|khắc phục|điều tra|khám phá|phá án|triệt phá|làm rõ|xét xử|tiếp nhận|phát hiện|kiểm soát|chữa|sửa|xây|kè|hỗ trợ|cứu|phòng,? chống|thu (?:hồi|nợ|nhập)|dư nợ|vượt nghèo|di chuyển|giải t[oỏ][aả]|chuyển h[oó][aá]|tháo dỡ|cưỡng chế|cải tạo|tặng|trao|giúp)(?:[ ,]|$)/u;
+  /^(?:(?:tổng|số|t[ỷỉ] lệ|mức|tốc độ|tiền|kinh phí|hộ|nhà|vụ(?= phát hiện)) )*(?:(?:kéo |cắt )?giảm(?! còn| xuống)|rút ngắn|x[oó][aá]|xử lý|giải quyết|khắc phục|điều tra|khám phá|phá án|triệt phá|làm rõ|xét xử|tiếp nhận|phát hiện|kiểm soát|chữa|sửa|xây|kè|hỗ trợ|cứu|phòng,? chống|thu (?:hồi|nợ|nhập)|dư nợ|vượt nghèo|di chuyển|giải t[oỏ][aả]|chuyển h[oó][aá]|tháo dỡ|cưỡng chế|cải tạo|tặng|trao|giúp)(?:[ ,]|$)/u;
 const FREE_OF =
   / không (?:có |còn |để |bị )?(?:xảy ra|vi phạm|tái|phát sinh|mắc|nhiễm|nợ|(?:người )?sinh|hút)| (?:thoát|ra) khỏi /u;
 
@@ -121,7 +121,9 @@ const isPlace = (written: string, name: string, unit: string | null, value: Deci
 export const directionOf = (written: string, unit: string | null, value: DecimalString | null): Direction => {
   const name = foldName(written);
   if (isPlace(written, name, unit, value)) return 'down';
-  if (name.endsWith(' so voi ke hoach') && !namesBad(written.toLowerCase(), name)) return 'up';
+  // The plan for poor households is one of reducing them.
+  const isOfPlan = name.endsWith(' so voi ke hoach');
+  if (isOfPlan && (name.includes('ngheo') || !namesBad(written.toLowerCase(), name))) return 'up';
   // One recruit more than the quota is no shortfall.
   if (ENLISTS.test(name)) return unit && !isPercent(unit) ? 'up' : 'keep';
   if (isHeld(name, unit)) return 'keep';

@@ -58,7 +58,7 @@ export const guessIndicatorFields = (
 };
 
 const CEILING =
-  /(?<!\p{L})(?:còn|xuống|dưới|không (?:vượt )?quá|tối đa)(?: mức| khoảng| từ)? (\d[\d.,]*\d|\d)/giu;
+  /(?<!\p{L})(?:còn|xuống|(?<!không )dưới|không (?:vượt )?quá|tối đa)(?: mức| khoảng| từ)? (\d[\d.,]*\d|\d)/giu;
 
 /** "Giảm còn 70 xã", "không quá 3%": a target's own words show that less is better, whatever its name. */
 export const guessFieldsOf = (name: string, unit: string | null, fact: MeasureFact): GuessedFields => {

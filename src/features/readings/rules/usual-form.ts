@@ -1,33 +1,44 @@
 // Gives a single measure the name, value and unit under which targets and indicators state the same thing.
-import { decimal, toDecimalString } from '../../../kernel/decimal.ts';
+import { type DecimalString, decimal, toDecimalString } from '../../../kernel/decimal.ts';
 import { isResultKind } from '../../../kernel/measure-kinds.ts';
+import type { MeasureRelation } from '../../../kernel/stated.ts';
 import type { MeasureFact } from '../contract.ts';
-import { isSinceLastYear, stated } from './comparisons.ts';
+import { isSinceLastYear, planOf, stated } from './comparisons.ts';
 
 /** The name of the share of its plan that something reaches. */
 export const shareOfPlanName = (name: string): string => `${name} so với kế hoạch`.slice(0, 500);
 
-/** "Giao quân đạt 100% chỉ tiêu", "thu vượt 10% dự toán": the share of a plan set elsewhere is the figure of this target. */
+const OF_WHOLE = /^(?:pct_of_(?:.*plan|.*estimate|other)|vs_plan_pct)$/;
+
+/** The name of a share of something else: "dân quân so với dân số". */
+export const shareName = (name: string, { type, basis }: MeasureRelation): string =>
+  type === 'pct_of_other' ? `${name} so với ${basis}`.slice(0, 500) : shareOfPlanName(name);
+
+/** "Giao quân đạt 100% chỉ tiêu", "thu vượt 5 - 10% dự toán": the share of a plan set elsewhere is the figure of this target. */
 const withShareAsValue = (fact: MeasureFact): MeasureFact => {
-  const [share] = fact.relations;
-  const isShare =
-    fact.relations.length === 1 && /^(?:pct_of_.*(?:plan|estimate)|vs_plan_pct)$/.test(share?.type ?? '');
-  if (
-    fact.measureKind !== 'target' ||
-    fact.value ||
-    fact.valueMin ||
-    !fact.indicator ||
-    !isShare ||
-    !share?.value
-  )
+  const [share, other] = fact.relations;
+  const isBare = fact.measureKind === 'target' && !fact.value && !fact.valueMin && fact.indicator !== '';
+  if (!isBare || !share || other || !OF_WHOLE.test(share.type) || !(share.value ?? share.valueMin))
     return fact;
-  return {
-    ...fact,
-    indicator: shareOfPlanName(fact.indicator),
-    value: share.type === 'vs_plan_pct' ? toDecimalString(decimal(share.value).plus(100)) : share.value,
-    unit: '%',
-    relations: [],
-  };
+  const asShare = (size: DecimalString | null | undefined) =>
+    size && share.type === 'vs_plan_pct' ? toDecimalString(decimal(size).plus(100)) : size;
+  const [value, valueMin, valueMax] = [share.value, share.valueMin, share.valueMax].map(asShare);
+  const amount = value ? { value } : { valueMin, valueMax };
+  return { ...fact, ...amount, indicator: shareName(fact.indicator, share), unit: '%', relations: [] };
+};
+
+/** "Dư nợ tăng 13% so với cuối năm trước": as the target of a year, this is its growth. */
+const withYearlyGrowth = (fact: MeasureFact): MeasureFact => {
+  const [since, other] = fact.relations;
+  const isGrowth =
+    fact.measureKind === 'target' &&
+    fact.unit === '%' &&
+    !fact.change &&
+    since?.type === 'year_end_pct' &&
+    isSinceLastYear(fact, since);
+  return isGrowth && !other
+    ? { ...fact, relations: [{ ...since, type: 'yoy_pct', basis: undefined }] }
+    : fact;
 };
 
 /** "Diện tích chè tăng thêm 200 ha": the size of a rise is a subject of its own, neither the level nor a reduction. */
@@ -122,7 +133,12 @@ const withVisits = (fact: MeasureFact): MeasureFact =>
     : fact;
 
 export const rankName = (name: string): string =>
-  /hạng/iu.test(name) ? name : `thứ hạng ${name.replace(/^Chỉ/u, 'chỉ')}`.slice(0, 500);
+  /hạng/iu.test(name)
+    ? name
+    : `thứ hạng ${name.replace(/^\p{Lu}(?=\p{Ll}+ \p{Ll})/u, (letter) => letter.toLowerCase())}`.slice(
+        0,
+        500,
+      );
 
 /** "Chỉ số PAPI xếp thứ 15": the rank is the figure of this target. */
 const withRankAsValue = (fact: MeasureFact): MeasureFact => {
@@ -133,17 +149,13 @@ const withRankAsValue = (fact: MeasureFact): MeasureFact => {
     : fact;
 };
 
-/** "425/460" in a row of per cent. Smaller numbers can be a rate and its plan. */
+/** "425/460" in a row of per cent. Smaller numbers can be a rate and its plan, unless the plan stands beside them. */
 const withRatioAsRate = (fact: MeasureFact): MeasureFact => {
   const { numerator, denominator } = fact.relations.find(({ type }) => type === 'ratio') ?? {};
-  if (
-    fact.unit !== '%' ||
-    !numerator ||
-    numerator !== fact.value ||
-    !denominator ||
-    Number(denominator) <= 100
-  )
-    return fact;
+  if (fact.unit !== '%' || !numerator || numerator !== fact.value || !denominator) return fact;
+  const plan = planOf(fact);
+  const isCounted = !!plan && plan !== denominator && !`${numerator}${denominator}`.includes('.');
+  if (Number(denominator) <= 100 && !(isCounted && Number(numerator) <= Number(denominator))) return fact;
   return {
     ...fact,
     value: toDecimalString(decimal(numerator).times(100).div(denominator).toDecimalPlaces(2)),
@@ -213,6 +225,7 @@ const STEPS = [
   withoutVerb,
   withoutUnit,
   withShareAsValue,
+  withYearlyGrowth,
   withRiseAsSubject,
   withoutGapAsValue,
   withIndexAsGrowth,

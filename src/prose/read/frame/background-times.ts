@@ -32,7 +32,7 @@ const isInRemark = (before: string, after: string): boolean =>
 
 /** How the year went, or what it leads to: "Sau nửa đầu năm trầm lắng, …". "#" is the time. */
 const COURSE_OF_YEAR =
-  /^ ?(?:Sau # (?:trầm lắng|ảm đạm|chững lại|khó khăn)|(?:Mặc dù|Dù) # (?:gặp|khó|giảm|sụt)[^\d,]*|(?:Nhờ (?:sự )?(?:bứt phá|tăng tốc)|Tăng tốc)(?: trong)? #|Từ (?:mức|nền) thấp của #|(?:Trước thềm|Tạo (?:tiền đề|đà) cho) #), (?![^\d]*(?:tiêu|phấn đấu|dự kiến|kỳ vọng|sẽ|kế hoạch))/u;
+  /^ ?(?:Sau # (?:trầm lắng|ảm đạm|chững lại|khó khăn)|(?:Mặc dù|Dù) # (?:gặp|khó|giảm|sụt)[^\d,]*|(?:Mặc dù|Dù) [^,#]{0,24}(?:dự tính|dự báo|ước tính) (?:hồi )?#[^\d,]*|(?:Nhờ (?:sự )?(?:bứt phá|tăng tốc)|Tăng tốc)(?: trong)? #|Từ (?:mức|nền) thấp của #|(?:Trước thềm|Tạo (?:tiền đề|đà) cho) #), (?![^\d]*(?:tiêu|phấn đấu|dự kiến|kỳ vọng|sẽ|kế hoạch))/u;
 
 /** "Sau đợt thẩm định [tháng 12], có thêm 6 xã": an event that brought the year's figure about. */
 const AFTER_CAMPAIGN = /(?:^ ?|; )[Ss]au (?:đợt|cuộc|kỳ|lần) [^,;#\d]{3,50}#, (?!\d)/u;

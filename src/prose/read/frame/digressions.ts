@@ -3,7 +3,8 @@ import type { Draft } from '../site.ts';
 import { endYear, inherited, isWithin, type Scopes } from './frame-scopes.ts';
 
 const SINGLES_OUT = /^(?:Chỉ |Tính )?(?:tính )?riêng |^Trong đó,? (?:riêng )?(?:tháng|quý) /iu;
-const REFERS_BACK = /con số này|\d{4}, (?:tỉnh|huyện|thành phố) (?:chỉ )?tăng \d/iu;
+const REFERS_BACK =
+  /con số này|, số (?:thu|chi) (?:đã )?(?:là|đạt) |\d{4}, (?:tỉnh|huyện|thành phố) (?:chỉ )?tăng \d/iu;
 
 /** "GRDP tăng 14%. Riêng quý IV tăng 20%.", "GRDP tăng 9%. Trước đó, năm 2025 tăng 6%." */
 export function isDigression(

@@ -152,7 +152,7 @@ function followTopic(walk: Walk, { sentence, words, cues }: Step): void {
     walk.topic = null;
   }
   if (cues.every(({ compared }) => compared)) return;
-  const continues = topicOfPeriod(words, sentence.start, cues);
+  const continues = topicOfPeriod(words, sentence.start, cues, walk.paper);
   walk.topic = continues ? { continues, before: walk.topic?.before ?? walk.scopes.paragraph } : null;
 }
 
@@ -209,7 +209,10 @@ function frameFigures(
     ...after,
     period:
       (opens && (first || !isAside(words, after.period))) ||
-      (first && !isRunning(words, paper) && !datesLastClause(text, figures, cues, paper))
+      (first &&
+        !namesYearInPassing(after, paper) &&
+        !isRunning(words, paper) &&
+        !datesLastClause(text, figures, cues, paper))
         ? after.period
         : scopes.paragraph.period,
   };
@@ -222,6 +225,10 @@ function frameFigures(
   }
   if (!isItem) walk.beforeItems = scopes.paragraph;
 }
+
+/** "Giao quân [năm 2026] đủ 96 người", in a report on nine months: a year behind a name dates only that figure. */
+const namesYearInPassing = ({ mode, period }: Scope, paper: PaperFrame): boolean =>
+  paper.formal && mode === 'result' && period === String(paper.year) && isYearToDate(paper.period, paper);
 
 /** Among the results of a year, an aim for its last weeks holds for its own sentence. */
 const LAST_EFFORT = /^Phấn đấu (?:đến )?(?:cuối|hết) năm[^:]*$/u;

@@ -1,5 +1,7 @@
 // Some periods belong to one topic: a school year, the gifts of a feast, the month of a storm, the years of a programme.
 // They hold while the paragraph stays with that topic, and never for the paragraphs after it.
+import { PART_OF_YEAR } from './frame-scopes.ts';
+import type { PaperFrame } from './paper-frame.ts';
 import type { PeriodCue } from './period-cues.ts';
 
 /** Whether a later sentence is still about it. */
@@ -17,6 +19,9 @@ const SINCE = /^(?:(?:nếu )?tính |kể )?từ $/iu;
 const OF_STATE =
   /^(?:T[ỷỉ] lệ|Thu nhập bình quân) (?!.*(?:giảm|tăng) (?:bình quân )?\d)|đạt \d+\/\d+ tiêu chí/u;
 
+/** A yearly report has these only up to the day it is written. */
+const DISBURSED = /giải ngân/iu;
+
 /** These are published in the year after. */
 const RANKING = /PCI|PAPI|SIPAS|PAR I|PGI|DTI|hỉ số (?:cải cách|năng lực)/u;
 
@@ -24,17 +29,26 @@ const staysWithRanking: Topic = (words) =>
   RANKING.test(words) || /chỉ số(?! sản| giá)|điểm|bậc|thứ /iu.test(words);
 const staysWithSchool: Topic = (words) => /^Trong (?:đó|số)/u.test(words) || SCHOOL.test(words);
 const staysWithGifts: Topic = (words) => GIFTS.test(words) || /^Trong (?:đó|số)|Tết|dịp/u.test(words);
+const staysWithMoney: Topic = (words) =>
+  /^Trong (?:đó|số)|vốn|giải ngân|đồng(?! chí| bào)|dự án/iu.test(words);
 const staysWithSums: Topic = (words) => !OF_STATE.test(words);
 const staysOffEconomy: Topic = (words) => !OF_ECONOMY.test(words);
 
 /** The topic to which the only period of a sentence belongs, if any. `start`: where the sentence begins. */
-export function topicOfPeriod(words: string, start: number, cues: readonly PeriodCue[]): Topic | undefined {
+export function topicOfPeriod(
+  words: string,
+  start: number,
+  cues: readonly PeriodCue[],
+  paper: PaperFrame,
+): Topic | undefined {
   const [cue, other] = cues.filter(({ compared }) => !compared);
   if (cue === undefined || other !== undefined) return undefined;
   if (cue.isSchoolYear) return staysWithSchool;
   if (cue.days) return GIFTS.test(words) ? staysWithGifts : undefined;
   const before = words.slice(0, cue.start - start);
   if (RANKING.test(before)) return staysWithRanking;
+  const isOfYear = paper.formal && paper.period === String(paper.year);
+  if (isOfYear && PART_OF_YEAR.test(cue.period) && DISBURSED.test(before)) return staysWithMoney;
   if (cue.period.includes('/') && SINCE.test(before) && staysWithSums(words)) return staysWithSums;
   const isOfEvent = cue.period.includes('/')
     ? PROGRAMME.test(before)

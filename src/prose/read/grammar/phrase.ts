@@ -101,10 +101,11 @@ export function splitAtCommas(slice: readonly Item[]): Item[][] {
   if (!slice.some((x) => x.t === 'mark')) return [[...slice]];
   const parts: Item[][] = [];
   let part: Item[] = [];
-  let isBracketed = false;
+  let [isBracketed, isQuoted] = [false, false];
   for (const [i, item] of slice.entries()) {
     if (isMark(item, '()')) isBracketed = item.key === '(' && slice.some((x, k) => k > i && isMark(x, ')'));
-    if (!isBracketed && ((isMark(item, ',') && !joinsFamily(slice, i)) || isMark(item, '…'))) {
+    if (isMark(item, '“”')) isQuoted = item.key === '“' && slice.some((x, k) => k > i && isMark(x, '”'));
+    if (!isBracketed && !isQuoted && ((isMark(item, ',') && !joinsFamily(slice, i)) || isMark(item, '…'))) {
       parts.push(part);
       part = [];
     } else part.push(item);

@@ -39,6 +39,7 @@ const AGAINST_MARK = pattern(
 const AGAINST_FIGURE = pattern(
   `${WORD}(?:so với|đối chiếu với|đặt cạnh|thay cho) ${DESCRIBED}(?:\\S+ \\S+ là )?\\(?${HEDGE}$`,
 );
+const NOT_REACHED = pattern(`${WORD}chứ (?:không|chưa) (?:được|đạt|tới|phải(?: là)?) ${HEDGE}$`);
 const FROM = pattern(`${WORD}từ (?:${MARK} )?${HEDGE}$`);
 const OF_PLAN = pattern(`(?:/ ?|${WORD}(?:trên|đủ) )${PLAN} (?:giao )?${IS}`);
 /** "(quy định tối thiểu [80%])", "trong khi nhiệm vụ được giao là [200 ha]". */
@@ -73,6 +74,7 @@ function kindOf(words: string): Reference {
 const CUES_BEFORE = [
   AGAINST_MARK,
   AGAINST_FIGURE,
+  NOT_REACHED,
   FROM,
   OF_PLAN,
   REQUIRED,
@@ -83,7 +85,7 @@ const CUES_BEFORE = [
 
 /** After these a figure is a reference whatever precedes them, unlike in "xoài vượt mốc 900 tấn". */
 const ALWAYS_COMPARES =
-  /^(?:\S+ hơn|so với|đối chiếu|đặt cạnh|thay cho|bỏ xa|xô đổ|gấp|(?:tiến|áp|bám) |\/|(?:trên|đủ) (?:chỉ tiêu|kế hoạch)|vào )/u;
+  /^(?:\S+ hơn|so với|đối chiếu|đặt cạnh|thay cho|chứ |bỏ xa|xô đổ|gấp|(?:tiến|áp|bám) |\/|(?:trên|đủ) (?:chỉ tiêu|kế hoạch)|vào )/u;
 /** Words before a cue that name no other thing. */
 const NO_SUBJECT = pattern(
   `^(?:[ (),]|${anyOf(`

@@ -14,6 +14,8 @@ const LISTS = [
   'nghèo | cận nghèo | mới thoát nghèo | gia đình chính sách',
   'thuế | phí | lệ phí | trợ cấp sản phẩm',
   'nội trú | bán trú',
+  'không phép | sai phép | trái phép',
+  'tố giác | tin báo',
   'lương hưu | trợ cấp',
   'bán buôn | bán lẻ',
   'người nghèo | người dân tộc thiểu số | người có công | người cao tuổi | người khuyết tật',

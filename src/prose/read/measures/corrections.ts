@@ -29,14 +29,15 @@ export function isWithdrawn(text: string, sentence: Sentence, next: Sentence | u
   );
 }
 
-const AGAINST_LEVEL = /(?:hơn|so với|vượt) (?:mức|(?:con )?số)( ước(?: tính)?)? $/u;
-const AS_ESTIMATED = /^ (?:(?:đã |được )*(?:báo cáo|ước)|trước đó)/u;
+const AGAINST_LEVEL = /(?:hơn|so với|vượt) (?:mức|(?:con )?số)((?: \p{L}+){0,3} ước(?: tính)?)?(?: là)? $/u;
+const NOT_REACHED = /chứ (?:không|chưa) (?:được|đạt|tới|phải(?: là)?) $/u;
+const AS_ESTIMATED = /^ (?:(?:như |đã |được )*(?:báo cáo|ước)|trước đó)/u;
 /** A figure further from the result is a difference. */
 const MOST_REVISED = 0.2;
 
 /** "đạt 395 tỷ đồng, nhỉnh hơn mức ước [386 tỷ đồng] đã báo cáo hồi tháng 12". */
 function quotesEstimate({ figure }: Site, open: Draft, before: string, after: string): boolean {
-  const against = AGAINST_LEVEL.exec(before);
+  const against = AGAINST_LEVEL.exec(before) ?? NOT_REACHED.exec(before);
   return (
     against !== null &&
     (against[1] !== undefined || AS_ESTIMATED.test(after)) &&

@@ -116,7 +116,8 @@ export function readCountChange(site: Site): number | null {
     isShare ? { ...growthOn(base), ...value } : differenceFrom(base, value, figure.unit.text),
   );
   const to = isShare ? tail.to : readShareInBrackets(site, count, base, fall);
-  if (isOwn && !isShare) shared.open = count;
+  // "số người chết giảm 7% [(giảm 12 người)]"
+  if (isOwn && (!isShare || items[to]?.key === '(')) shared.open = count;
   shared.listedChange = { to, fall };
   shared.sense = fall ? 'fall' : 'rise';
   return to;

@@ -76,6 +76,19 @@ function wholeOf({ text, items, at, figure, tail }: Site): Found | null {
   return { name: `${countedNoun(figure)} ${nameText(text, named)}`.trim(), to };
 }
 
+const LEADS_TO = /, (?:nhờ (?:đó|vậy)|qua đó|từ đó),? (?:đã )?(?:có )?$/u;
+const SHARED_GROUP = /^(?:số )?(?:người|hộ|dân|trẻ|học sinh|xã|thôn|lao động)/;
+
+/** "Tỉnh lắp đồng hồ nước miễn phí, nhờ đó 98% [người dân có nước sạch]": the deed before it is only the cause. */
+function outcomeOf({ text, items, at, figure, tail }: Site): Found | null {
+  const start = startOf(items, at);
+  if (figure.unit.kind !== 'percent' || !SHARED_GROUP.test(keysOf(items.slice(tail.to, tail.to + 3))))
+    return null;
+  if (!LEADS_TO.test(text.slice(Math.max(0, start - 25), start))) return null;
+  const { items: named, to } = nameAfter(items, tail.to);
+  return named.length === 0 ? null : { name: nameText(text, named), to };
+}
+
 /** "▪ 334 tỷ đồng: [tổng thu ngân sách]". */
 function captionOf({ text, items, lead, tail }: Site): Found | null {
   if (lead.from > (items[0]?.t === 'list' ? 1 : 0) || !isMark(items[tail.to], ':-')) return null;
@@ -93,7 +106,9 @@ function captionOf({ text, items, lead, tail }: Site): Found | null {
 export function readNameAfter(site: Site, role: Role): number | null {
   if (site.tail.base !== undefined) return null;
   const isSetOff = (site.items[site.tail.to]?.t ?? 'mark') === 'mark';
-  const found = isSetOff ? captionOf(site) : (amountOf(site, role) ?? growthOf(site, role) ?? wholeOf(site));
+  const found = isSetOff
+    ? captionOf(site)
+    : (amountOf(site, role) ?? growthOf(site, role) ?? wholeOf(site) ?? outcomeOf(site));
   if (found === null) return null;
   site.region.name = [];
   create(site, found.role ?? role, found.name, { after: found.to, inherited: false, valueFirst: true });

@@ -33,6 +33,23 @@ export const changesNumber = (site: Site, role: Role): boolean =>
   site.items[site.tail.to + 1]?.t === 'word' &&
   !namesRespect(site);
 
+const opensNumberedItem = ({ items, lead, tail, text, region }: Site): boolean =>
+  items[0]?.t === 'list' &&
+  lead.from === 1 &&
+  region.name.length === 0 &&
+  isPlanBase(tail.base) &&
+  /\d/.test(text.slice(items[0].start, items[0].end));
+
+/** "5. Hoàn thành 100% dự toán [thu ngân sách]" says nothing of the item before it. Without a subject it stays unread. */
+function readPlannedItem(site: Site, role: Role): number {
+  const { items, tail, text } = site;
+  const after = nameAfter(items, tail.to + Number(items[tail.to]?.key === 'về'));
+  const name = completesOwnPlan(site) ? plannedDeed(site) : nameText(text, after.items) || plannedDeed(site);
+  if (!name) return tail.to;
+  create(site, role, name.replace(/^(?:pháp lệnh )?về /u, ''), { after: tail.to, inherited: false });
+  return tail.to;
+}
+
 /** A figure without a name of its own: a relation of the measure before it, a value before its name, or one that
  *  takes up an earlier name ("phấn đấu hết năm sẽ đạt 44,5 tỷ"). */
 export function readNameless(site: Site, role: Role): number {
@@ -47,6 +64,7 @@ export function readNameless(site: Site, role: Role): number {
       return tail.to;
     }
   }
+  if (role.role === 'relation' && opensNumberedItem(site)) return readPlannedItem(site, role);
   const subject = subjectAfterFigure(site);
   if (subject !== null) {
     create(site, role, subject, { after: tail.to, inherited: true });

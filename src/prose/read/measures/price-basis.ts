@@ -8,6 +8,7 @@ const HAS_NO_PRICES = /^; (?:tổng )?(?:thu nhập|thu ngân sách|chỉ số|t
 /** "theo giá so sánh 2010" in the name or the sentence's opening. */
 export function priceBasis(site: Site): 'constant' | 'current' | null {
   const { items, text, at, region } = site;
+  if (site.figure.unit.kind === 'count' && /người$/u.test(site.figure.unit.text)) return null;
   if (!items.some((x) => x.key === 'giá' || x.key === 'giá so sánh')) return null;
   const from = region.name[0]?.start ?? startOf(items, 0);
   const end = endOf(items, at);

@@ -91,6 +91,8 @@ const LAST_SCHOOL =
   /(?<! bậc| cấp| khối) (?:mầm non|mẫu giáo|tiểu học|thcs|thpt|trung học(?: cơ sở| phổ thông)?)$/iu;
 /** "Cơ giới hóa khâu làm đất 87%, gieo sạ 60%": the noun that sorts the items of a list is written once. */
 const LAST_KIND = / (khâu|bậc|hệ|thể|loại|mức độ)(?: [A-Za-zÀ-ỹ\d]+){1,3}$/u;
+/** Up to the bracket that says how they were measured: "(cân nặng/tuổi)". */
+const MALNOURISHED = /^(.*(?:suy dinh dưỡng|SDD).*) \((?:theo |thể )?cân/u;
 const SCHOOL = /^(?:mầm non|mẫu giáo|tiểu học|thcs|thpt|trung học)(?![A-Za-zÀ-ỹ])/iu;
 
 /**
@@ -105,6 +107,8 @@ function variantOf({ shared, index, figure, region }: Site, name: string): strin
   if (again !== null) return `${open.indicator} ${name.slice(again[0].length)}`.trim();
   const words = name.split(' ');
   if (open.sentence !== index || words.length > MAX_VARIANT_WORDS || isQuantityName(region.name)) return null;
+  const malnourished = name.startsWith('thể thấp') ? MALNOURISHED.exec(open.indicator)?.[1] : undefined;
+  if (malnourished !== undefined) return `${malnourished} ${name}`;
   const school = LAST_SCHOOL.exec(open.indicator);
   if (school !== null && SCHOOL.test(name)) return `${open.indicator.slice(0, school.index)} ${name}`;
   const level = RATE_OF_LEVEL.exec(open.indicator)?.groups?.rate;

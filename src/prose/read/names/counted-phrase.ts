@@ -85,5 +85,6 @@ export function shortObject(xs: Item[]): Item[] {
   const next = isForWhom
     ? xs.findIndex((x, i) => i > at + 2 && (CIRCUMSTANCE.test(x.key) || x.key === 'và'))
     : -1;
-  return xs.slice(0, next > 0 && next <= MAX_OBJECT_WORDS ? next : at);
+  if (next > 0 && next <= MAX_OBJECT_WORDS) return xs.slice(0, next);
+  return xs.slice(0, isForWhom && xs[at + 1]?.key === 'hộ' && xs[at + 2]?.key === 'nghèo' ? at + 3 : at);
 }

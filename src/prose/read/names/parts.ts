@@ -30,6 +30,9 @@ export function underWhole({ region, shared, figure, index }: Site, name: string
     shared.part && parent?.sentence === index && /^(?:xét )?kết nạp/iu.test(parent.indicator);
   if (isAdmitted && /^(?:số )?(?:học sinh|sinh viên|người|đoàn viên|công nhân)/u.test(name))
     return `${parent.indicator.replace(CANDIDATES, 'kết nạp đảng viên')} là ${name.replace(/^(?:người là|số) /u, '')}`;
+  // "Tỷ lệ khám phá án 85%, riêng [án rất nghiêm trọng] 95%"
+  if (region.part && parent?.indicator.endsWith(' án') && figure.unit.text === '%' && name.startsWith('án '))
+    return parent.indicator + name.slice('án'.length);
   const isCatch = /^(?:tổng )?sản lượng (?:khai thác|đánh bắt|nuôi trồng)$/iu.test(name);
   if (isCatch && /th[uủ][yỷ] sản/u.test(`${parent?.indicator} ${open?.indicator}`)) return `${name} thủy sản`;
   // "Riêng năm nay cấp phép cho 6 dự án" after a number of firms

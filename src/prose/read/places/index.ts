@@ -21,6 +21,7 @@ import {
   markMergedProvinces,
   markNationalFigures,
   markNationalSections,
+  markOwningProvinces,
   markProvincialProduct,
   markWiderEconomies,
 } from './wider-places.ts';
@@ -53,6 +54,7 @@ export function placeFigures(
   const whole = home ?? locality ?? unnamed;
   if (whole !== null) {
     markNotedPlaces(located, reported, locality ?? whole);
+    if (locality !== null || home !== null) markOwningProvinces(located, reported, locality ?? whole);
     markNamedParts(located, reported, whole);
     markInstitutions(located, reported);
     nameZones(located, reported);

@@ -5,7 +5,7 @@ import { NO_PLACE_NAME } from './headline-places.ts';
 import { LONGEST_NAME, type Locality, levelOf } from './localities.ts';
 
 const ISSUER =
-  /(?:^|\s)(?<!(?:VÀ|HIỂM|SÁCH|TÁC|ĐÔ|HOÀN) )(?!(?<=- )XÃ HỘI)(TỈNH|THÀNH PHỐ|TP\.?|THỊ XÃ|HUYỆN|QUẬN|THỊ TRẤN|XÃ|PHƯỜNG|ĐẶC KHU|THÀNH|THỊ)\s+(?:(?:ỦY|UỶ)\s+)?(\d{1,2}$|\p{Lu}[\p{Lu}\s'’-]*?(?: [1-3]$)?)(?=\s+(?:KHÓA|KHOÁ|NHIỆM)(?:\s|$)|[,.\d]|$)/u;
+  /(?:^|\s)(?<!(?:VÀ|HIỂM|SÁCH|TÁC|ĐÔ|HOÀN) )(?!(?<=- )XÃ HỘI)(TỈNH|THÀNH PHỐ|TP\.?|THỊ XÃ|HUYỆN|QUẬN|THỊ TRẤN|XÃ|PHƯỜNG|ĐẶC KHU|THÀNH|THỊ)\s+(?:(?:ỦY|UỶ)\s+)?(\d{1,2}$|\p{Lu}[\p{Lu}\s'’-]*?(?: [1-3]$)?)(?=\s+(?:KH(?:ÓA|OÁ)(?= [IVX\d]| THỨ |$(?<!(?:XÃ|PHƯỜNG) \S+ \S+))|NHIỆM(?:\s|$))|[,.\d]|$)/u;
 const titleCase = (capitals: string): string =>
   capitals
     .toLowerCase()

@@ -176,3 +176,28 @@ export function markProvincialProduct(
     if (level !== undefined && level !== home.level) draft.place ??= `toàn ${level}`;
   }
 }
+
+const OWNS =
+  /(?:^|(?<!khu|cụm|vùng|công ty|đoàn|hội|với|từ|cho) )(?:kinh tế|du lịch|ngân sách|xuất khẩu|GRDP|(?:nông|công|doanh) nghiệp|hộ nghèo|(?:người|nông) dân) $/iu;
+/** In characters. */
+const MOST_BETWEEN = 40;
+
+/** "Kinh tế [Long An] tăng 6%", in an article on one of its districts: the name of a province needs no "của". */
+export function markOwningProvinces(
+  { text, localities }: LocatedText,
+  drafts: readonly Draft[],
+  own: Locality,
+): void {
+  for (const draft of drafts) {
+    const { at = draft.start } = draft;
+    const named = localities[draft.sentence]?.findLast(({ end }) => end < at);
+    if (draft.place !== undefined || named?.level !== '' || at - named.end > MOST_BETWEEN) continue;
+    const isOther = isProvince(named.name) && own.name !== '' && !own.name.includes(named.name);
+    if (
+      isOther &&
+      OWNS.test(text.slice(Math.max(0, named.start - 24), named.start)) &&
+      !/[,;]|huyện|xã(?! hội)/u.test(text.slice(named.end, at))
+    )
+      draft.place = named.text;
+  }
+}

@@ -49,6 +49,7 @@ import { nameShareHolders, nameShareWholes } from './share-holders.ts';
 import { nameSubItems } from './sub-items.ts';
 import { nameSubjectScopes } from './subject-scopes.ts';
 import { nameByTopic, nameHarvests } from './topic-names.ts';
+import { nameVerbObjects } from './verb-objects.ts';
 import { nameWholeItems } from './whole-items.ts';
 import { narrowWiderMeanings } from './wider-meanings.ts';
 import { nameYearTotals } from './year-totals.ts';
@@ -56,6 +57,7 @@ import { nameYearTotals } from './year-totals.ts';
 export const NAME_STEPS: readonly Step[] = [
   dropConcessions,
   tidyNames,
+  nameVerbObjects,
   nameByProducts,
   nameBySums,
   nameBySources,

@@ -188,6 +188,17 @@ const LEFTOVERS: readonly Leftover[] = [
   { cue: /quân bình quân/u, pattern: /(?<=bình quân) bình quân/u },
   // "Với quy mô GRDP[, UBND tỉnh] ước đạt", "vận tải hành khách [có khối lượng]", "thu ngân sách [qua ngưỡng]"
   { cue: /, UBND \S+$| khối lượng$| ngưỡng$/u, pattern: /, UBND \S+$| có khối lượng$| qua ngưỡng$/u },
+  // "Tỷ lệ che phủ rừng: ổn định ở mức 58%" takes its name twice, and "Khám chữa bệnh: khám 900 lượt" its verb
+  { cue: /: |^khám khám/u, pattern: /^(.+): \1$|^(khám) \2(?= )/iu, by: '$1$2' },
+  // "[Không để] học sinh bỏ học quá 1%", "[Kiềm chế] số vụ cháy", "tỷ lệ hỏa táng [nâng lên]"
+  {
+    cue: /^K(?:hông để|iềm chế) | nâng lên$/u,
+    pattern: /^Không để (?!xảy)|^Kiềm chế (?=số |t[ỷỉ] )|(?<=^t[ỷỉ] lệ .*) nâng lên$/iu,
+  },
+  // A straight closing quotation mark goes with the punctuation after a name
+  { cue: /"/u, pattern: /^[^"]* "\p{Lu}[^"]*$/u, by: '$&"' },
+  // "vụ [về] tai nạn giao thông"
+  { cue: /^vụ về /u, pattern: /(?<=^vụ) về(?= tai nạn| cháy| phạm pháp| tội phạm)/u },
   // "[về] công nghiệp - xây dựng"
   { cue: /^[Vv]ề /u, pattern: /^về (?=công nghiệp|nông|dịch vụ)/iu },
   // "[giải quyết việc làm] đi làm việc ở nước ngoài", a part of the jobs

@@ -25,7 +25,7 @@ export function nameParks(drafts: readonly Draft[], { text, sentences }: Prose):
 }
 
 const IN_SEASON =
-  /(?:^|, )(?:[Tt]rong |[Rr]iêng |[Ởở] |Kết thúc |Khép lại )?[Vv]ụ (cá (?:Nam|Bắc)|này|(?:[Đđ]ông|[Hh]è|[Tt]hu|[Cc]hiêm)[ -]+(?:[Xx]uân|[Tt]hu|[Đđ]ông|[Mm]ùa)|[Mm]ùa|[Xx]uân|[Đđ]ông)(?: năm)?(?: nay| \d{4}(?: ?- ?\d{4})?)?(?:,|(?= toàn | có | được | diễn ra | bị | gặp | do | nông dân | bà con | (?:đã )?(?:gieo|xuống giống|trồng|cấy|thu hoạch) ))/u;
+  /(?:^|[,;] )(?:[Tt]rong |(?:(?:[Cc]hỉ )?[Tt]ính )?[Rr]iêng |[Ởở] |Kết thúc |Khép lại )?[Vv]ụ (cá (?:Nam|Bắc)|này|(?:[Đđ]ông|[Hh]è|[Tt]hu|[Cc]hiêm)[ -]+(?:[Xx]uân|[Tt]hu|[Đđ]ông|[Mm]ùa)|[Mm]ùa|[Xx]uân|[Đđ]ông)(?: năm)?(?: nay| \d{4}(?: ?- ?\d{4})?)?(?:,|(?= toàn | có | được | diễn ra | bị | gặp | do | nông dân | bà con | (?:đã )?(?:gieo|xuống giống|trồng|cấy|thu hoạch) ))/u;
 const OF_CROP = /^(?:tổng )?(?:diện tích|năng suất|sản lượng|gieo|t[ỷỉ] trọng lúa)/iu;
 const SAME_SEASON = /cùng (?:vụ|kỳ) năm/u;
 const LEAVES_SEASON = /(?<![A-Za-zÀ-ỹ])(?:vụ|năm|toàn ngành|chăn nuôi|th[uủ][yỷ] sản|rừng)(?![A-Za-zÀ-ỹ])/iu;

@@ -166,13 +166,18 @@ function findForecasts(
     drafts.filter(({ kind, period }) => kind === 'estimate' && period === String(paper.year)),
     ({ sentence }) => sentence,
   );
+  const ofMonths = new Set(
+    drafts.filter(({ period }) => period?.includes('-')).map(({ sentence }) => sentence),
+  );
   let [inText, inParagraph] = [Infinity, Infinity];
   const starts = sentences.map(({ start, end, paragraph, items }, index) => {
     const isFirst = paragraph !== sentences[index - 1]?.paragraph;
     const named = WHOLE_YEAR.exec(text.slice(start, end))?.index ?? Infinity;
     const own = Math.min(start + named, estimates.get(index)?.[0]?.start ?? Infinity);
     inParagraph = isFirst && !BREAKS_DOWN.test(text.slice(start, end)) ? own : Math.min(inParagraph, own);
-    if (isFirst || items.at(-1)?.key !== '.') inText = Math.min(inText, inParagraph);
+    // "Thu 43 tỷ đồng; ước cả năm 55 tỷ đồng" forecasts one figure.
+    const opens = isFirst && !ofMonths.has(index);
+    if (opens || items.at(-1)?.key !== '.') inText = Math.min(inText, inParagraph);
     return Math.min(inText, inParagraph);
   });
   return ({ sentence, end }) => end >= (starts[sentence] ?? Infinity);

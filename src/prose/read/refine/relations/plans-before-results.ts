@@ -52,7 +52,7 @@ export const findQuotedPlans: Step = (drafts, { text }) => {
 const MOST_OFF = 0.5;
 
 /** "Tạo việc làm cho 4.500 lao động. Kết quả đã tạo việc làm cho 4.630 lao động, đạt 102,9%": the share names the plan. */
-export const findPlansByShares: Step = (drafts, { text }) => {
+export const findPlansByShares: Step = (drafts, { text, sentences }) => {
   for (const [i, plan] of drafts.entries()) {
     const result = drafts[i + 1];
     if (
@@ -62,7 +62,8 @@ export const findPlansByShares: Step = (drafts, { text }) => {
       result.sentence > plan.sentence + 1
     )
       continue;
-    const isNamed = NAMES_PLAN.test(text.slice(Math.max(0, plan.start - 12), plan.at));
+    const from = Math.max(sentences[plan.sentence]?.start ?? 0, plan.start - 12);
+    const isNamed = NAMES_PLAN.test(text.slice(from, plan.at));
     const share = result.relations.find(
       ({ type }) => type === 'pct_of_plan' || (isNamed && type === 'share_pct'),
     )?.value;

@@ -99,6 +99,8 @@ function isPlanOfRate({ type, value }: DraftRelation, { unit }: Draft, before: s
   return reaches !== null && (reaches[1] !== undefined || Number(value) < 100);
 }
 
+const AFTER_MARK = /hơn (?:nhiều |hẳn )?mức (?:tăng )?(?:bình quân|trung bình)(?: chung)? $/u;
+
 /** The level that a relation took for a difference or a share. */
 function levelIn(
   relation: DraftRelation,
@@ -110,8 +112,12 @@ function levelIn(
     span && value !== undefined && result.unit !== 'lần'
       ? figureFrom(context.sentence, span.start)
       : undefined;
-  if (item === undefined || item.start === result.at || !isAlike(item.figure.unit.text, result.unit))
-    return null;
+  if (item === undefined || item.start === result.at) return null;
+  // "tăng 12%, cao hơn mức bình quân [9%] của cả nước": a growth to compare with, and no difference of the amount
+  const isOtherGrowth =
+    relation.type === 'vs_other_pct' && AFTER_MARK.test(context.text.slice(item.start - 30, item.start));
+  if (isOtherGrowth) return { kind: 'other', item };
+  if (!isAlike(item.figure.unit.text, result.unit)) return null;
   if (isBracketedLevel(relation, result, item, context.text))
     return { kind: relation.type.includes('plan') ? 'plan' : 'prior', item };
   const around = surround(item, result, context);

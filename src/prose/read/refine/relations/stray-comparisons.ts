@@ -10,7 +10,11 @@ const MOST_SANCTIONS = 5;
 
 /** "khám phá 231 vụ, 342 đối tượng (đạt 86%)": a clearance rate is that of the cases. */
 function returnToCases(suspects: Draft, cases: Draft | undefined): void {
-  if (cases?.sentence !== suspects.sentence || cases.unit !== 'vụ' || !cases.indicator.includes('khám phá'))
+  if (
+    cases?.sentence !== suspects.sentence ||
+    cases.unit !== 'vụ' ||
+    !/khám phá|làm rõ/iu.test(cases.indicator)
+  )
     return;
   cases.relations.push(...suspects.relations.filter(({ type }) => OF_CASES.test(type)));
   suspects.relations = suspects.relations.filter(({ type }) => !OF_CASES.test(type));

@@ -16,6 +16,13 @@ const AIMS: Synonym[] = [
   { usual: 'phấn đấu', others: 'cố gắng|nỗ lực để', before: CLAUSE_START, after: AIM },
 ];
 
+/** "Đặc biệt" would open a new clause. */
+const SERIOUS_CRIME: Synonym = {
+  usual: 'trọng và đặc biệt',
+  others: 'trọng, đặc biệt',
+  after: /^ nghiêm trọng/u,
+};
+
 const OWN_PLACE: Synonym[] = ['tỉnh', 'huyện', 'xã', 'thành phố', 'thị xã', 'quận', 'phường'].flatMap(
   (level) => [
     {
@@ -75,4 +82,4 @@ const CONNECTIVES: Synonym[] = [
   },
 ];
 
-export const STATEMENTS: Synonym[] = [...AIMS, ...OWN_PLACE, ...CONNECTIVES];
+export const STATEMENTS: Synonym[] = [...AIMS, ...OWN_PLACE, ...CONNECTIVES, SERIOUS_CRIME];
