@@ -9,7 +9,7 @@ export const listWordings = ({ index, examples }: Locality): Wording[] =>
   examples.flatMap(({ wanted, target, isResult }) => {
     const name = index.candidates.find(({ of }) => of.id === target)?.names[0];
     if (!wanted || !isResult || !name) return [];
-    const clause = prepareFigure(wanted, index.ownPlace, parseVocabulary({})).getClause();
+    const clause = prepareFigure(wanted, index, parseVocabulary({})).getClause();
     return { target: new Set(listTerms(name.terms)), result: new Set(listTerms(clause)) };
   });
 

@@ -91,6 +91,7 @@ export const SAME: readonly [string, string][] = [
   ['(?:thu|mang|dem) ve|ghi nhan|ca nam|trong (?:thang|quy|nam)|luy ke|ty le|ti le|kim ngach', ''],
   ['(?:binh quan )?(?:tren |tinh tren )?(?:(?:1 |mot )?van|10 000)(?: nguoi)? dan', ''],
   // Population and labour
+  ['vung(?= mien nui| nong thon)|(?<=ngheo (?:trong )?)dong bao(?= khmer| dan toc)', ''],
   ['(?<!gioi )thieu viec lam', '=THIEUVIEC'],
   [
     '(?:dua )?(?:nguoi )?(?:lao dong |nguoi )(?:(?:di )?lam viec (?:co thoi han )?(?:o|tai) nuoc ngoai|(?:sang|ra) nuoc ngoai lam viec)(?: theo hop dong)?|(?:nguoi di )?xuat khau lao dong',

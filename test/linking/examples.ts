@@ -11,7 +11,7 @@ import {
 import { listSideFigures, type Wanted, wantedOf } from '../../src/features/readings/rules.ts';
 import { convertMeasure } from '../../src/kernel/measure.ts';
 import { readFacts } from '../../src/prose/read/index.ts';
-import { isLabelledResult, type PairsOfPlace } from '../ratings/pairs.ts';
+import { isLabelledResult, type PairsOfPlace, writeReport } from '../ratings/pairs.ts';
 
 /** `target`: the one that it stands below. `wanted`: null where the reader missed the figure. */
 export type Example = { sentence: string; target: string; isResult: boolean; wanted: Wanted | null };
@@ -45,8 +45,8 @@ export const toLocality = ({ place, pairs }: PairsOfPlace): Locality => {
     if (!aim?.unit) return [];
     const of = candidateOf(pair.target, aim);
     candidates.push(of);
-    return readFigures(RESULTS + pair.report)
-      .filter(({ isOfYear }) => isOfYear)
+    return readFigures(RESULTS + writeReport([pair]))
+      .filter(({ isOfYear, isRow, isTarget }) => isOfYear && !(isRow && isTarget))
       .map((wanted) => ({
         sentence: pair.report,
         target: pair.target,

@@ -17,7 +17,7 @@ export const readPairs = (file: string | URL): PairsOfPlace[] =>
       return { place, pairs };
     });
 
-export const readPairSet = (set: 'training' | 'held-out'): PairsOfPlace[] => {
+export const readPairSet = (set: 'training' | 'held-out' | 'held-out-rows'): PairsOfPlace[] => {
   const folder = new URL(`${set}/`, import.meta.url);
   return readdirSync(folder)
     .sort()
@@ -28,4 +28,16 @@ export const readPairSet = (set: 'training' | 'held-out'): PairsOfPlace[] => {
 export const isLabelledResult = ({ result }: Pair, value: string | null | undefined): boolean => {
   const decimals = Math.min(2, result.split('.')[1]?.length ?? 1);
   return !!value && Math.abs(Math.abs(Number(value)) - Math.abs(Number(result))) < 0.6 * 10 ** -decimals;
+};
+
+const TABLE_HEAD = 'TT\tChỉ tiêu\tĐơn vị tính\tKế hoạch\tThực hiện\tĐánh giá';
+
+/** The sentences of the pairs, then a table of their rows. */
+export const writeReport = (pairs: readonly Pair[]): string => {
+  const reports = Object.groupBy(pairs, ({ report }) => (report.includes(' | ') ? 'rows' : 'sentences'));
+  const rows = reports.rows?.map(({ report }, i) => [i + 1, ...report.split(/ ?\| ?/)].join('\t'));
+  return [
+    ...(reports.sentences ?? []).map(({ report }) => report),
+    ...(rows ? [TABLE_HEAD, ...rows] : []),
+  ].join('\n');
 };

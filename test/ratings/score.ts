@@ -6,7 +6,7 @@ import { contract as people } from '../../src/features/people/contract.ts';
 import { openTestStore } from '../harness/database.ts';
 import { acceptAll, adoptTargets, must } from '../harness/read-documents.ts';
 import { makeWorld, startTestApp, type World } from '../harness/world.ts';
-import { isLabelledResult, type Pair, type PairsOfPlace, readPairs } from './pairs.ts';
+import { isLabelledResult, type Pair, type PairsOfPlace, readPairs, writeReport } from './pairs.ts';
 
 type Outcome = 'right' | 'rightlyUnrated' | 'unrated' | 'notAdopted' | 'wrongValue' | 'wrongRating';
 type Scored = Pair & { outcome: Outcome; row: ScorecardRow | undefined };
@@ -26,7 +26,7 @@ export const scoreLocality = async (world: World, { place, pairs }: PairsOfPlace
     pairs.map(({ target }) => target),
   );
   const head = `ỦY BAN NHÂN DÂN ${place.toUpperCase()}\nBÁO CÁO\nKết quả thực hiện nhiệm vụ năm 2024\n`;
-  await acceptAll(world, [head, ...pairs.map(({ report }) => report)].join('\n'));
+  await acceptAll(world, `${head}\n${writeReport(pairs)}`);
   const { rows } = must(await world.call('nga', assessments.getOverview, { year: 2024 }));
   return pairs.map((pair) => {
     const start = resolution.indexOf(pair.target);

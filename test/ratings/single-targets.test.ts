@@ -134,3 +134,14 @@ it.each([
     '1136',
   ],
 ])('rates “%s” by the narrated result “%s”', expectRating);
+
+it.each([
+  [
+    'Có thêm 4 sản phẩm OCOP đạt từ 3 sao trở lên',
+    'Có thêm 9 sản phẩm OCOP (2 sản phẩm 4 sao, 7 sản phẩm 3 sao).',
+    'met',
+    '9',
+  ],
+  ['Năng suất lúa 60 tạ/ha/vụ', 'Năng suất lúa đạt 58 tạ/ha.', 'missed', '58'],
+  ['Số vụ cháy giảm 5%', 'Mức giảm số vụ cháy so với năm trước đạt 9%.', 'met', '9'],
+])('rates “%s” by the other form in “%s”', expectRating);

@@ -31,6 +31,11 @@ it.each([
     'Có 1 khu dân cư kiểu mẫu được công nhận; lũy kế đến nay có 40 vườn mẫu, 3 khu dân cư kiểu mẫu',
     undefined,
   ],
+  [
+    'Tỷ lệ điều tra, khám phá án đạt 80% trở lên',
+    'Giải phóng mặt bằng tuy rất cố gắng nhưng cả năm mới hoàn thành 52 ha trên 60 ha được giao, do thiếu quỹ đất tái định cư',
+    undefined,
+  ],
   ['Giảm 2 hộ nghèo', 'Trong năm 3 hộ thoát nghèo', '3'],
   ['Giảm 2 hộ nghèo', 'Trong năm 3 hộ thoát nghèo, phát sinh 1 hộ nghèo', undefined],
   ['Giải ngân 100% vốn đầu tư công được giao', 'Giải ngân vốn đầu tư công đạt 96,5%', '96.5'],

@@ -36,7 +36,15 @@ const isCountBesideMoney = (result: YearResult, { type, unit }: Relation): boole
   /(?:đồng|USD)$/u.test(result.unit ?? '') &&
   /^(?:dự án|doanh nghiệp|hộ|người|vụ)$/u.test(unit ?? '');
 
-const CHECKS = [isCountBesideMoney, isOfGrownAmount, isPointsOfMultiple, contradictsShare];
+/** "Còn 9.000 hộ nghèo, giảm 2.300 hộ, vượt 300 hộ so với chỉ tiêu": the plan is that of the fall. */
+const isPlanOfFall = ({ name, change, relations }: YearResult, { type, value }: Relation): boolean =>
+  type === 'vs_plan_abs' &&
+  Number(value) > 0 &&
+  change !== 'by' &&
+  /^(?:tổng |số )*hộ (?:cận )?nghèo/iu.test(name) &&
+  relations.some((one) => one.type === 'yoy_abs' && Number(one.value) < 0);
+
+const CHECKS = [isPlanOfFall, isCountBesideMoney, isOfGrownAmount, isPointsOfMultiple, contradictsShare];
 
 export const withoutMisplacedComparisons = (result: YearResult): YearResult => ({
   ...result,

@@ -163,7 +163,7 @@ describe('of two results', () => {
     ).toHaveLength(2));
 
   test('an estimate goes that the later one quotes, whatever its name', () => {
-    const final = result('Thu ngân sách', '132.4', 'tỷ đồng', 2);
+    const final = result('Thu ngân sách', '132.4', 'tỉ đồng', 2);
     final.relations = [{ type: 'other_value', value: '127.3', basis: 'số ước', source: final.source }];
     expect(composed(result('Thu cân đối', '127.3', 'tỷ đồng'), final)).toEqual(['132.4']);
   });
@@ -293,6 +293,7 @@ test.each([
     { type: 'yoy_times', value: '7' },
     { type: 'vs_other_abs', value: '5', unit: 'điểm %' },
   ],
+  ['Số hộ nghèo', 'hộ', 1, { type: 'yoy_abs', value: '-5' }, { type: 'vs_plan_abs', value: '2' }],
   ['Thu từ xổ số', 'tỷ đồng', 1, share, { type: 'plan_value', value: '2' }],
   ['Thu từ đất', 'tỷ đồng', 2, share, { type: 'plan_value', value: '5' }],
 ])('"%s" of 7 %s keeps %i of two comparisons', (name, unit, kept, first, second) =>

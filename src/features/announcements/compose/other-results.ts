@@ -32,6 +32,18 @@ const findSideTarget = (rows: readonly ScorecardRow[], result: YearResult): Scor
     ? rows.find((row) => isSameWords(row.result?.source, result.source))
     : undefined;
 
+/** "Kéo giảm tội phạm: 8%", which a target states as a growth of −8%. */
+const reversesTarget = (rows: readonly ScorecardRow[], { value, source }: YearResult): boolean =>
+  rows.some(
+    ({ result }) =>
+      isSameWords(result?.source, source) &&
+      !!value &&
+      value !== '0' &&
+      decimal(value)
+        .neg()
+        .eq(result?.value ?? 0),
+  );
+
 /** Without the words that only some documents add to a name. */
 const spelled = (name: string): string =>
   fold(name)
@@ -304,6 +316,7 @@ export const listOtherResults = (
         !result.whole?.isReplaced &&
         !withdrawn.has(result.subjectId) &&
         !contradictsTarget(rows, result) &&
+        !reversesTarget(rows, result) &&
         !comparesGrowthTarget(rows, result) &&
         !isBelowItsPart(rows, result) &&
         !isPartOfTarget(rows, result)),

@@ -6,6 +6,7 @@ import type { YearResult } from '../../../kernel/stated.ts';
 import { isRestatementOf, isRoundingOf } from '../../document-figures/index.ts';
 import { isBeyondRevision } from '../../readings/index.ts';
 import { withoutOwnPlace } from './own-place.ts';
+import { officialUnit } from './stated.ts';
 
 /** `grown`: what grows, without its place and year. */
 type Named = { result: YearResult; words: string; core: string[]; grown: string };
@@ -332,11 +333,13 @@ export const listWithdrawn = (results: readonly YearResult[]): Set<string> => {
     results.flatMap(({ relations, unit }) =>
       relations
         .filter(({ type, basis }) => type === 'other_value' && OF_EARLIER_REPORT.test(basis ?? ''))
-        .map(({ value }) => `${value} ${unit}`),
+        .map(({ value }) => `${value} ${officialUnit(unit)}`),
     ),
   );
   return new Set([
-    ...results.filter(({ value, unit }) => quoted.has(`${value} ${unit}`)).map((one) => one.subjectId),
+    ...results
+      .filter(({ value, unit }) => quoted.has(`${value} ${officialUnit(unit)}`))
+      .map((one) => one.subjectId),
     ...listRevisedInNarration(results),
   ]);
 };

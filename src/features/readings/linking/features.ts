@@ -7,7 +7,8 @@ import { foldName } from '../../../kernel/name-meaning.ts';
 import { isContrary, outcomeOf } from '../../../kernel/name-outcome.ts';
 import type { Wanted } from '../rules/wanted.ts';
 import { plansAddition } from './forms.ts';
-import { type Candidate, type Named, nameOf, sumOf } from './name-index.ts';
+import { type Candidate, type Named, type NameIndex, nameOf, sumOf } from './name-index.ts';
+import { listQuoted, withInitialsOf } from './quoted-plans.ts';
 import { impliedPlan } from './sizes.ts';
 import { joinTerms, subjectWords, type Terms } from './terms.ts';
 import { impliedTerms, listTerms, USUAL_SHARE, type Vocabulary } from './vocabulary.ts';
@@ -19,13 +20,17 @@ export type Figure = {
   wanted: Wanted;
   name: Named;
   plan: number | null;
+  /** The targets whose plan the figure's row repeats. */
+  quoted: readonly Candidate[];
   vocabulary: Vocabulary;
   getClause: () => Terms;
   getImplied: () => ReadonlyMap<string, number>;
 };
 
-export const prepareFigure = (wanted: Wanted, ownPlace: string | null, vocabulary: Vocabulary): Figure => {
-  const name = nameOf(wanted.name, wanted, ownPlace);
+export const prepareFigure = (wanted: Wanted, index: NameIndex, vocabulary: Vocabulary): Figure => {
+  const { ownPlace } = index;
+  const quoted = listQuoted(index, wanted);
+  const name = nameOf(withInitialsOf(quoted, wanted.name), wanted, ownPlace);
   const plan = wanted.value && impliedPlan(wanted, wanted.value);
   let clause: Terms | undefined;
   const getClause = (): Terms => {
@@ -37,7 +42,7 @@ export const prepareFigure = (wanted: Wanted, ownPlace: string | null, vocabular
     implied ??= impliedTerms(getClause(), vocabulary);
     return implied;
   };
-  return { wanted, name, plan: plan ? Number(plan) : null, vocabulary, getClause, getImplied };
+  return { wanted, name, quoted, plan: plan ? Number(plan) : null, vocabulary, getClause, getImplied };
 };
 
 /** 0 where the units cannot be converted. */
@@ -75,6 +80,8 @@ export const sizeFeatures = (figure: Figure, of: Candidate, expected: string): F
   const { wanted } = figure;
   const factor = factorTo(wanted, of);
   const planStep = planStepOf(figure, of);
+  // A row that repeats the plan can miss it by any amount.
+  if (factor !== 0 && figure.quoted.includes(of)) return [[`quoted:${isPercent(of.unit)}`, 2]];
   if (factor === 0 || (!wanted.isOfYear && typeof planStep !== 'number')) return null;
   const off = wanted.isOfYear ? distance(Number(wanted.value) * factor, Number(expected)) : USUAL_DISTANCE;
   if (!(Math.abs(off) < FARTHEST)) return null;
@@ -171,12 +178,16 @@ export const sharesPhrase = (figure: Figure, own: Terms): boolean => {
   return phrasesOf(own).some((one) => (bigrams.has(one) && !OF_ANY_AMOUNT.has(one)) || concepts.has(one));
 };
 
-const isRelated = (figure: Figure, own: Terms): boolean =>
+export const isRelated = (figure: Figure, own: Terms): boolean =>
   impliedShare(figure, own.syllables) >= LEAST_IMPLIED || sharesPhrase(figure, own);
 
 /** In different syllables. */
 const LONG_CLAUSE = 14;
 const LEAST_EVIDENT = { syllables: 0.5, phrases: 0.1 };
+
+/** Among the many words of a long clause, one is a substitute for the target's by chance. */
+const sharesNoSyllable = (figure: Figure, own: Terms): boolean =>
+  ![...own.syllables].some((one) => figure.getClause().syllables.has(one));
 
 /** Only a syllable connects them, as "thị trường" and "đô thị hóa". The other words of a long clause can outweigh that. */
 export const restsOnSyllable = (figure: Figure, of: Candidate, own: Terms): boolean =>
@@ -184,7 +195,7 @@ export const restsOnSyllable = (figure: Figure, of: Candidate, own: Terms): bool
   !sharesPhrase(figure, own) &&
   typeof planStepOf(figure, of) !== 'number' &&
   impliedShare(figure, own.syllables) < LEAST_EVIDENT.syllables &&
-  impliedShare(figure, phrasesOf(own)) < LEAST_EVIDENT.phrases;
+  (sharesNoSyllable(figure, own) || impliedShare(figure, phrasesOf(own)) < LEAST_EVIDENT.phrases);
 
 const isOfNew = ({ syllables, bigrams }: Terms): boolean =>
   syllables.has('thêm') || (syllables.has('mới') && !bigrams.has('thon moi'));
@@ -220,9 +231,12 @@ const verbFeatures = ({ wanted: { clause = '', value }, vocabulary }: Figure, ow
 export const wordFeatures = (figure: Figure, of: Candidate, { terms, meanings }: Named): Features | null => {
   const { wanted, name } = figure;
   const clause = figure.getClause();
-  if (!isRelated(figure, terms) && planStepOf(figure, of) !== PLAN_STEPS[0]) return null;
+  const isStranger = !isRelated(figure, terms);
+  if (isStranger && planStepOf(figure, of) !== PLAN_STEPS[0]) return null;
   const units = wordsOfUnits(`${wanted.unit} ${of.unit}`);
+  const link = isStranger ? 'plan' : sharesPhrase(figure, terms) ? 'phrase' : 'syllables';
   return [
+    [`linked-by:${link}:${figure.quoted.includes(of) ? 'quoted' : 'stated'}:${isPercent(of.unit)}`, 2],
     [`growth:${name.meanings.plain.isGrowth}-${meanings.plain.isGrowth}`, 1],
     [`reduction:${name.terms.syllables.has('giảm')}-${terms.syllables.has('giảm')}`, 2],
     [`addition:${wanted.isAddition || isOfNew(clause)}-${isOfNew(terms)}`, 2],

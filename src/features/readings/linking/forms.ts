@@ -2,7 +2,7 @@
 import { type DecimalString, decimal, toDecimalString } from '../../../kernel/decimal.ts';
 import { convertMeasure } from '../../../kernel/measure.ts';
 import type { MeasureFact } from '../contract.ts';
-import { isGrowthFigure } from '../rules/growth.ts';
+import { isGrowthFigure, isNamedFall } from '../rules/growth.ts';
 import { FLOW, type SideFigure, sideFigures } from '../rules/side-figures.ts';
 import { type Wanted, wantedOf } from '../rules/wanted.ts';
 import { NEWLY_POOR } from './clauses.ts';
@@ -92,8 +92,11 @@ const isAdditionForTotal = (wanted: Wanted, value: DecimalString, of: Target): b
 const REDUCES = /^(?:mức |kéo |cắt )?giảm |thoát|tinh giản|^xóa | giảm$|giảm (?:nghèo|sinh)/iu;
 
 /** A fall of 5% is a growth of −5% and a reduction of 5%. */
-const hasOtherSign = ({ form, isGrowth, value }: Wanted, { nameVi, planned }: Target): boolean => {
-  const isReduction = REDUCES.test(nameVi) && !planned?.startsWith('-');
+const hasOtherSign = ({ name, form, isGrowth, value }: Wanted, { nameVi, planned }: Target): boolean => {
+  const plansFall = planned?.startsWith('-') === true;
+  if (plansFall && isNamedFall(name) && !value?.startsWith('-')) return true;
+  const isReduction = REDUCES.test(nameVi) && !plansFall;
+  if (name.startsWith('mức tăng ') && isReduction) return true;
   return form === 'growth' || (isGrowth && value?.startsWith('-'))
     ? isReduction
     : !!form?.endsWith('reduction') && !isReduction;

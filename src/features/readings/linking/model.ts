@@ -1,6 +1,7 @@
 // A logistic regression for figures that a document names otherwise than the catalogue does.
 // vocabulary.json and weights.json are generated; test/linking/README.md has the data, the method and the accuracy.
 
+import { isPercent } from '../../../kernel/measure.ts';
 import { isContrary } from '../../../kernel/name-outcome.ts';
 import { CERTAIN_LINK } from '../rules/certainty.ts';
 import { isSmallRevision } from '../rules/contradiction.ts';
@@ -8,11 +9,13 @@ import {
   type Features,
   type Figure,
   factorTo,
+  isRelated,
   restsOnSyllable,
   sharesPhrase,
   sizeFeatures,
   wordFeatures,
 } from './features.ts';
+import { plansAddition } from './forms.ts';
 import type { Candidate, Named } from './name-index.ts';
 import { differInQualifier } from './qualifiers.ts';
 import vocabulary from './vocabulary.json' with { type: 'json' };
@@ -38,6 +41,14 @@ const isLikelyPart = ({ wanted, plan }: Figure, of: Candidate): boolean =>
   /đồng|USD/u.test(of.unit) &&
   Number(wanted.value) * factorTo(wanted, of) < LEAST_OF_PLAN * Number(of.planned ?? 0);
 
+/** "Có 2 thôn kiểu mẫu" can plan a total, which the one that was recognised in the year does not miss. */
+const isShortOfTotal = ({ wanted, plan }: Figure, of: Candidate): boolean =>
+  plan === null &&
+  !isPercent(of.unit) &&
+  wanted.name.endsWith(' được công nhận') &&
+  !plansAddition(of) &&
+  Number(wanted.value) < Number(of.planned ?? 0);
+
 /** That the figure is the result of the indicator, under the best of its names. */
 export const linkProbability = (figure: Figure, of: Candidate, names: readonly Named[]): number => {
   // The names of indices differ in one abbreviation only.
@@ -57,8 +68,11 @@ export const linkProbability = (figure: Figure, of: Candidate, names: readonly N
       // Most growth rates are of one size, so substitutes alone prove too little.
       (of.isGrowth && !sharesPhrase(figure, name.terms)) ||
       restsOnSyllable(figure, of, name.terms) ||
+      // Plans are round numbers, and two rows can have the same.
+      (figure.quoted.includes(of) && !isRelated(figure, name.terms)) ||
       isOpposite ||
       isLikelyPart(figure, of) ||
+      isShortOfTotal(figure, of) ||
       differInQualifier(figure.name.terms, figure.getClause(), name.terms) ||
       (stored !== undefined &&
         ((probability < LEAST_TO_REPLACE && !isEstimate) ||

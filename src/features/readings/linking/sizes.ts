@@ -5,6 +5,7 @@ import { apart } from '../rules/contradiction.ts';
 import type { Wanted } from '../rules/wanted.ts';
 import { isOtherForm } from './forms.ts';
 import type { Candidate } from './name-index.ts';
+import { repeatsPlan } from './quoted-plans.ts';
 
 /** The plan implied by the document, in the unit of the indicator; null where it states none. */
 export const impliedPlan = (wanted: Wanted, value: DecimalString): DecimalString | null => {
@@ -76,6 +77,7 @@ export const plausible = (wanted: Wanted, of: Candidate): number => {
     return UNLIKELY;
   if (wanted.value === null || isPercent(unit) || wanted.form === 'rank') return 1;
   if (isAtOtherPrices(wanted, of)) return UNLIKELY;
+  if (repeatsPlan(wanted, of)) return 1;
   const implied = impliedPlan(wanted, value);
   // A very different plan shows that the figure is that of another place or of a part.
   if (implied && (apart(implied, planned) ?? 1) > 2) return UNLIKELY;

@@ -166,7 +166,7 @@ const withFailedTargets = (found: Suggested[], failed: ReadonlySet<string>): Sug
   });
 
 const rankIndicators = (index: NameIndex, wanted: Wanted, learned: readonly string[]): Suggested[] => {
-  const figure = prepareFigure(wanted, index.ownPlace, VOCABULARY);
+  const figure = prepareFigure(wanted, index, VOCABULARY);
   const { name } = figure;
   const weights = new Map(name.words.map((word) => [word, index.weight(word)]));
   const all = sumOf(weights.values());

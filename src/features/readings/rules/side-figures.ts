@@ -4,9 +4,17 @@ import { type Decimal, type DecimalString, decimal, toDecimalString } from '../.
 import { formatDecimal } from '../../../kernel/format.ts';
 import { hedgeNote, isNotedBelow } from '../../../kernel/hedges.ts';
 import type { MeasureFact, SideForm } from '../contract.ts';
-import { inUnitOf, lastYearOf, percentOfPlan, stated, statedChange, statedGrowth } from './comparisons.ts';
-import { isGrowthFigure } from './growth.ts';
-import { rankName, shareOfPlanName } from './usual-form.ts';
+import {
+  inUnitOf,
+  lastYearOf,
+  percentOfPlan,
+  planOf,
+  stated,
+  statedChange,
+  statedGrowth,
+} from './comparisons.ts';
+import { isGrowthFigure, isNamedFall, withoutFall } from './growth.ts';
+import { rankName, shareName, shareOfPlanName } from './usual-form.ts';
 
 /** `note`: how it was computed, where the document does not print it, or the word before it. */
 export type SideFigure = MeasureFact & { form: SideForm; note?: string | undefined };
@@ -171,16 +179,53 @@ const CASE_NOUN = /(?<=quyết|xong|thành) vụ(?: việc)?(?= |$)|^trường h
 
 const isAmount = (fact: MeasureFact): fact is Amount => Boolean(fact.value && fact.unit);
 
+/** "Dân quân đạt 1,4% so với dân số" */
+const shareOfOther = (fact: MeasureFact): SideFigure[] =>
+  fact.relations
+    .filter(({ type }) => type === 'pct_of_other')
+    .flatMap((one) =>
+      toSide(fact, 'share', printed(one.value ?? null), { indicator: shareName(fact.indicator, one) }),
+    );
+
+const RISE = /^mức tăng /u;
+
+/** "Kéo giảm tội phạm: 8%" is a growth of −8%, and a rise beside a planned fall is a negative reduction. */
+const reversedChange = (fact: Amount): SideFigure[] => {
+  const { indicator, unit, value } = fact;
+  const reversed = negated(printed(value));
+  const plan = planOf(fact);
+  if (isNamedFall(indicator) && unit === '%' && !value.startsWith('-'))
+    return toSide(fact, 'growth', reversed, { indicator: withoutFall(indicator) });
+  return RISE.test(indicator) && plan?.startsWith('-')
+    ? toSide(fact, 'reduction', reversed, { indicator: indicator.replace(RISE, ''), unit, change: 'by' })
+    : [];
+};
+
+/** For side figures that only have the other sign. */
+const withReversedPlan = (fact: Amount, sides: readonly SideFigure[]): SideFigure[] => {
+  const plan = negated(printed(planOf(fact)));
+  const planned = plan ? [{ type: 'plan_value' as const, value: plan.value }] : [];
+  return sides.map((side) => ({ ...side, relations: [...side.relations, ...planned] }));
+};
+
 const amountSides = (fact: MeasureFact, surroundings: Surroundings): SideFigure[] => {
   const ofPlan = (found: Found) =>
     toSide(fact, 'share_of_plan', found, { indicator: shareOfPlanName(fact.indicator) });
+  const ownGrowth = toSide(fact, 'growth', printed(statedGrowth(fact)));
   if (!fact.value && !fact.valueMin)
-    return [...ofPlan(printed(percentOfPlan(fact))), ...toSide(fact, 'growth', printed(statedGrowth(fact)))];
+    return [...ofPlan(printed(percentOfPlan(fact))), ...ownGrowth, ...shareOfOther(fact)];
+  // "Dư nợ tăng 11% so với đầu năm"
+  if (fact.unit === '%' && !fact.change && !isGrowthFigure(fact) && ownGrowth[0]?.value === fact.value)
+    return ownGrowth;
   if (!isAmount(fact) || fact.change === 'by') return [];
+  const reversed = reversedChange(fact);
+  if (reversed.length) return withReversedPlan(fact, reversed);
   if (isGrowthFigure(fact)) {
     // "Số hộ nghèo giảm 20%" is no fall of the poverty rate.
-    const isFall = fact.value.startsWith('-') && !/nghèo/iu.test(fact.indicator);
-    return toSide(fact, 'percent_reduction', isFall ? negated(printed(fact.value)) : null, { change: 'by' });
+    const isFall =
+      [fact.value, planOf(fact)].some((one) => one?.startsWith('-')) && !/nghèo/iu.test(fact.indicator);
+    const fall = isFall ? negated(printed(fact.value)) : null;
+    return withReversedPlan(fact, toSide(fact, 'percent_reduction', fall, { change: 'by' }));
   }
   const lastYear = lastYearOf(fact) ?? surroundings.lastYear ?? null;
   if (RATE.test(fact.unit)) return changesOf(fact, lastYear);

@@ -27,6 +27,8 @@ export type Wanted = {
   growth?: string | null;
   /** Last year's value, if the document states it or the change since. */
   lastYear?: string | null;
+  /** The figure stands in a table. */
+  isRow?: boolean;
   /** Of a side figure. */
   form?: SideForm;
   /** The figure sets a target, for which an indicator can be created. */
@@ -68,6 +70,7 @@ export const wantedOf = (fact: Stated): Wanted => ({
   plan: planOf(fact),
   growth: statedGrowth(fact),
   lastYear: lastYearOf(fact),
+  isRow: fact.text?.includes('\t') === true,
   form: fact.form,
   isTarget: fact.measureKind === 'target',
   reachedTotal: fact.reachedTotal,

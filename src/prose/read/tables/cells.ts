@@ -3,7 +3,7 @@
 import { Decimal } from '../../../kernel/decimal.ts';
 import { spellOut } from '../../../kernel/measure-spelling.ts';
 import { readNoFigureSign } from '../../../kernel/no-figure-signs.ts';
-import type { Qualifier } from '../../facts.ts';
+import type { Qualifier, Relation } from '../../facts.ts';
 import { readNumeral } from '../tokens/numerals.ts';
 import { tokenise } from '../tokens/tokens.ts';
 import { readUnit } from '../tokens/unit.ts';
@@ -14,9 +14,15 @@ export type CellFigure = {
   max?: string;
   /** "12/15": how many there are in all. */
   total?: string;
+  /** "12/15 (80%)": the percentage printed beside them. */
+  share?: string;
   qualifier?: Qualifier;
   approx?: string;
   isEstimate?: boolean;
+  /** Up or down, by a sign or a word. */
+  way?: 1 | -1;
+  /** "Giảm 5": the cell states a change whatever its row is called. */
+  worded?: true;
   /** The unit written in the cell itself. */
   unit: string;
   /** The other reading of a numeral that two customs write differently: "155,800". */
@@ -37,14 +43,22 @@ const QUALIFIERS: readonly [RegExp, Qualifier][] = [
   [/^(?:>|trên|hơn)\s*/iu, '>'],
   [/^(?:<|dưới)\s*/iu, '<'],
 ];
-const ESTIMATE = /^ước(?: đạt| tính)?\s+(?=\d)|\s*\((?:ước|dự kiến|ước tính|ước đạt|sơ bộ)\)$/iu;
+const ESTIMATE = /^ước(?: đạt| tính)?\s+(?=\d|tăng|giảm)|\s*\((?:ước|dự kiến|ước tính|ước đạt|sơ bộ)\)$/iu;
 const APPROX = /^(?:khoảng|gần|xấp xỉ) (?=\d)/iu;
+const MOVES = /^(?:tăng|(?:kéo )?(giảm)) (?:từ (?=.* ?- ?))?/iu;
 const OR_MORE = /\s+trở lên$/iu;
 /** A mark of a note behind the figure: "45*", "45 (1)", "45²". */
 const NOTE_MARK = /(?<=[\d%])\s*(?:\*{1,3}|[¹²³⁰-⁹]{1,2}|\((?:\d|\*+|[a-d])\)|\[\d{1,2}\])$/u;
 
 /** "141 lao động (67 nữ)", "4,2% (năm trước: 5%)": a remark, unlike "900 (tấn)" or "45 (ước)". */
 const REMARK = /(?<=^[^()]*\d[^()]*?)\s*\((?=[^()]*[A-Za-zÀ-ỹ])(?=[^()]*\d)[^()]*\)$/u;
+
+const PAIR = String.raw`(?<pair>\d[\d.]*/\d[\d.]*(?: [A-Za-zÀ-ỹ ]+)?)`;
+const SHARE = String.raw`(?<share>\d[\d,.]*) ?%`;
+/** "91/125 (72,8%)", "72,8% (91/125)". */
+const PAIR_WITH_SHARE = [`^${PAIR} ?\\(${SHARE}\\)$`, `^${SHARE} ?\\(${PAIR}\\)$`].map(
+  (one) => new RegExp(one, 'u'),
+);
 
 /** "Còn 0,42%", "96,9% dân số", "134 đảng viên, đạt 111,7%": a result written as in a sentence. */
 const WORDS_AROUND =
@@ -110,8 +124,16 @@ function unitOf(text: string): string | null {
   return unit.length >= tokens.length - 1 ? unit.text : null;
 }
 
+function readPairWithShare(raw: string, style: NumberStyle): CellFigure | null {
+  const { pair = '', share = '' } = PAIR_WITH_SHARE.map((one) => one.exec(raw)).find(Boolean)?.groups ?? {};
+  const [counted, rate] = [readCell(pair, style), readCell(share, style)];
+  return counted && rate?.value ? { ...counted, share: rate.value } : null;
+}
+
 export function readCell(raw: string, style: NumberStyle = 'vi'): CellFigure | null {
   if (raw === '' || raw.length > 80 || !/\d/.test(raw) || isDay(raw)) return null;
+  const paired = raw.endsWith(')') ? readPairWithShare(raw, style) : null;
+  if (paired !== null) return paired;
   let text = (raw.endsWith(')') ? raw.replace(REMARK, '') : raw)
     .replace(NOTE_MARK, '')
     .replace(WORDS_AROUND, '');
@@ -119,6 +141,8 @@ export function readCell(raw: string, style: NumberStyle = 'vi'): CellFigure | n
   if (isEstimate) text = text.replace(ESTIMATE, '');
   // "Ước 2024" is a column header.
   if (isEstimate && /^(?:19|20)\d\d$/.test(text)) return null;
+  const moves = MOVES.exec(text);
+  if (moves !== null) text = text.replace(MOVES, '');
   const approx = APPROX.exec(text)?.[0].trim().toLowerCase();
   if (approx !== undefined) text = text.replace(APPROX, '');
   const qualified = QUALIFIERS.find(([pattern]) => pattern.test(text));
@@ -135,7 +159,10 @@ export function readCell(raw: string, style: NumberStyle = 'vi'): CellFigure | n
   const amount = amountOf(first!, power, isNegative ? '-' : undefined, style);
   if (amount === null) return null;
   const qualifier = isLeast ? '>=' : qualified?.[1];
+  const isDown = isNegative || moves?.[1] !== undefined;
   const rest = {
+    ...((isDown || moves !== null || parts.sign === '+') && { way: isDown ? (-1 as const) : (1 as const) }),
+    ...(moves !== null && { worded: true as const }),
     unit: unit || (unitOf(parts.unit1 ?? '') ?? ''),
     ...(isEstimate ? { isEstimate } : {}),
     ...(qualifier === undefined ? {} : { qualifier }),
@@ -144,8 +171,19 @@ export function readCell(raw: string, style: NumberStyle = 'vi'): CellFigure | n
   if (second === undefined) return { ...amount, ...rest };
   const end = amountOf(second, undefined, parts.sign2, style);
   if (end === null) return null;
-  if (join?.trim() === '/') return { value: amount.value, total: end.value, ...rest };
+  if (join?.trim() === '/') return moves ? null : { value: amount.value, total: end.value, ...rest };
   return Number(amount.value) < Number(end.value) ? { min: amount.value, max: end.value, ...rest } : null;
+}
+
+/** The size of a cell's figure or range with the given sign. */
+export function withSign(
+  { value, min, max }: CellFigure,
+  way: number,
+): Pick<Relation, 'value' | 'valueMin' | 'valueMax'> {
+  const signed = (size: string): Decimal => new Decimal(size).abs().times(way);
+  if (min === undefined || max === undefined) return { value: signed(value ?? '0').toFixed() };
+  const ends = [signed(min), signed(max)];
+  return { valueMin: Decimal.min(...ends).toFixed(), valueMax: Decimal.max(...ends).toFixed() };
 }
 
 const BARE = /^[-+(≥≤<>\s]*\d[\d., ]*(?:e[-+]?\d+)?\)?\s*%?(?:\s*[-–÷/]\s*\d[\d.,]*\s*%?)?$/iu;

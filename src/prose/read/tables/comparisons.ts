@@ -3,7 +3,7 @@
 import type { Relation, RelationType } from '../../facts.ts';
 import { onOther, onPlanOfTerm } from '../grammar/other-bases.ts';
 import { planName } from '../grammar/plan-names.ts';
-import { type CellFigure, readCell } from './cells.ts';
+import { type CellFigure, readCell, withSign } from './cells.ts';
 import type { Column } from './heads.ts';
 import type { Table } from './tables.ts';
 
@@ -25,7 +25,7 @@ export function typesOfComparisons(table: Table): Map<number, Compares> {
         column.role === 'value' || column.role === 'comparison'
           ? readCell(row.cells[c]?.text ?? '', table.style)
           : null;
-      return read?.value === undefined ? null : Number(read.value);
+      return read?.value === undefined || read.worded ? null : Number(read.value);
     }),
   );
   for (const [c, column] of table.columns.entries()) {
@@ -134,7 +134,6 @@ export function withBaseOfHead(relation: Relation, { head }: Column, period: str
   return Number(period) - Number(year) > 1 ? onOther(relation, `năm ${year}`) : relation;
 }
 
-const MOVES = /^(tăng|giảm) (?=\d)/iu;
 const CHANGES: Partial<Record<RelationType, RelationType>> = {
   yoy_pct: 'yoy_pct',
   pct_of_prior: 'yoy_pct',
@@ -144,11 +143,14 @@ const CHANGES: Partial<Record<RelationType, RelationType>> = {
 
 /** A cell of a column of `type`. "Tăng 4,2%" is a change, whatever the other cells are. */
 export function readComparison(type: RelationType, text: string, style: Table['style']): Relation | null {
-  const verb = MOVES.exec(text)?.[1]?.toLowerCase();
-  const read = readCell(text.replace(MOVES, verb === 'giảm' ? '-' : ''), style);
-  if (read === null || verb === undefined) return read && comparisonFact(type, read);
+  const read = readCell(text, style);
+  // "+0,3" among shares of the plan is a difference from it.
+  if (type === 'pct_of_plan' && read?.way !== undefined && !read.worded)
+    return comparisonFact(read.unit === '%' ? 'vs_plan_pct' : 'vs_plan_abs', read);
+  if (!read?.worded) return read && comparisonFact(type, read);
   const change = CHANGES[type];
-  return change && read.unit === '%' && read.value !== undefined ? comparisonFact(change, read) : null;
+  const isExact = read.unit === '%' && read.value !== undefined && !(read.qualifier ?? read.approx);
+  return change && isExact ? { type: change, ...withSign(read, read.way ?? 1) } : null;
 }
 
 export function comparisonFact(type: RelationType, read: CellFigure): Relation {

@@ -1,11 +1,13 @@
 // Builds the measures of one table row from its figures: each result with its plan and its comparisons.
 
 import { decimal } from '../../../kernel/decimal.ts';
+import { convertMeasure } from '../../../kernel/measure.ts';
 import type { Relation } from '../../facts.ts';
 import { GROWTHS } from '../grammar/comparison.ts';
 import type { Draft } from '../site.ts';
 import type { Line } from '../text/lines.ts';
 import { fullUnit, isNoFigure } from './cells.ts';
+import { asChange, statesChange } from './changes.ts';
 import { comparisonFact, LEAST_INDEX, readComparison, withBaseOfHead } from './comparisons.ts';
 import { isSameSubject, type Picked, type RowParts } from './figures.ts';
 import type { ColumnFrame } from './frames.ts';
@@ -29,8 +31,15 @@ const GROWTH = /^(?:tốc độ (?:tăng|phát triển)|(?:mức )?tăng trưở
 export function rowDrafts(parts: RowParts, picked: readonly Picked[]): Draft[] {
   const results = picked.filter(({ kind }) => kind !== 'target');
   const plans = picked.filter(({ kind }) => kind === 'target');
-  const plansOf = results.map((result) => planOf(result, plans));
-  const drafts = results.map((result, i) => valueDraft(parts, result, plansOf[i]));
+  const plansOf = results.map((result) =>
+    planOf(
+      result,
+      plans.filter((plan) => isOfOneForm(parts, result, plan)),
+    ),
+  );
+  const draftOf = (own: Picked, plan?: Picked): Draft =>
+    asChange(valueDraft(parts, own, plan), own.read, plan?.read);
+  const drafts = results.map((result, i) => draftOf(result, plansOf[i]));
   const alone: Draft[] = [];
   for (const one of comparisons(parts)) {
     const owner = ownerOf(one, parts, results);
@@ -43,9 +52,14 @@ export function rowDrafts(parts: RowParts, picked: readonly Picked[]): Draft[] {
   }
   return [
     ...drafts,
-    ...plans.filter((plan) => !plansOf.includes(plan)).map((plan) => valueDraft(parts, plan, undefined)),
+    ...plans.filter((plan) => !plansOf.includes(plan)).map((plan) => draftOf(plan)),
     ...alone,
   ];
+}
+
+/** "Giảm 1,5 | 4,2": a planned change is no plan for the level. */
+function isOfOneForm(parts: RowParts, result: Picked, plan: Picked): boolean {
+  return !plan.read.worded || statesChange(valueDraft(parts, result, undefined), result.read, plan.read);
 }
 
 const isOtherGrowth = ({ relations, period }: Draft, { relation, column }: Compared): boolean =>
@@ -185,13 +199,24 @@ function asGrowth(
     : null;
 }
 
+/** A plan of "4 km" can stand beside a result of "4.650 m". */
+function unitOfPlan(stated: string | undefined, ofResult: string | undefined): string | undefined {
+  const own = stated && fullUnit(stated);
+  const factor = own && ofResult ? convertMeasure('1', own, ofResult) : null;
+  return factor === null || factor === '1' ? ofResult : own;
+}
+
 function valueDraft(parts: RowParts, picked: Picked, plan: Picked | undefined): Draft & TargetDetails {
   const { table, subject, name } = parts;
   const { column } = picked;
   const read = asGrowth(parts, picked) ?? picked.read;
   const ofColumn = column.unit === '%' ? '%' : undefined;
+  // "18/22 vụ" in a row of per cent is a rate, and so is "18/22 (81,8%)" in a row without a unit.
+  const ofRow = parts.unit || column.unit || (read.share === undefined ? '' : '%');
+  const isCountedRate = read.total !== undefined && ofRow === '%';
+  const ofCell = isCountedRate ? '%' : read.unit;
   const stated =
-    read.unit || ofColumn || parts.unit || column.unit || table.title.unit || impliedUnit(table, name.name);
+    ofCell || ofColumn || parts.unit || column.unit || table.title.unit || impliedUnit(table, name.name);
   const unit = stated ? fullUnit(stated) : undefined;
   const place = column.place ?? name.place ?? parts.under ?? table.title.place;
   const relations: Relation[] = [];
@@ -206,17 +231,20 @@ function valueDraft(parts: RowParts, picked: Picked, plan: Picked | undefined): 
       GROWS.test(name.name) ||
       (table.title.isGrowth && !/^t[ỷỉ] lệ /iu.test(name.name))) &&
     !(INDEX.test(name.name) && Number(read.value) > LEAST_INDEX);
-  const { value, min, max, total } = read;
+  const { min, max, total } = read;
+  const value = (isCountedRate ? read.share : undefined) ?? read.value;
   if (growth && value !== undefined) relations.push({ type: 'yoy_pct', value });
   if (total !== undefined) relations.push(comparisonFact('ratio', read));
   const otherPlans = (picked.kind === 'target' ? picked : plan)?.others ?? [];
-  for (const one of plan ? [plan, ...otherPlans] : otherPlans)
+  for (const one of plan ? [plan, ...otherPlans] : otherPlans) {
+    const planUnit = unitOfPlan(one.read.unit || parts.unit, unit);
     relations.push({
       ...comparisonFact('plan_value', asGrowth(parts, one) ?? one.read),
-      ...(unit === undefined ? {} : { unit }),
+      ...(planUnit === undefined ? {} : { unit: planUnit }),
       ...(otherPlans.length > 0 && { basis: withoutFrame(one.column.head) }),
       span: { start: one.cell.start, end: one.cell.end },
     });
+  }
   return {
     ...NOTHING_DOUBTED,
     ...placeOf(parts),

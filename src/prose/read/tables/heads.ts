@@ -114,11 +114,11 @@ const PLACE =
   /^(?:các )?(?:xã|phường|thị trấn|huyện|quận|thị xã|thành phố|tp\.?|tx\.|tt\.|tỉnh|thôn|ấp|bản|làng|khóm|khu phố|tổ dân phố|đặc khu)\s+/iu;
 /** The heading of the social targets, unlike "Xã Hội Sơn". */
 const SOCIETY = /^xã hội(?: ?[-–,:&(]| và | môi trường|$)/iu;
-/** "Xã An Hòa": the name of a place with its level; "xã đạt chuẩn" is none. */
+/** "Xã An Hòa": the name of a place with its level; "xã đạt chuẩn" and "xã NTM" are none. */
 export const isPlaceName = (text: string): boolean =>
   text.length < 60 &&
   !SOCIETY.test(text) &&
-  /^[\p{Lu}\d]/u.test(text.slice(PLACE.exec(text)?.[0].length ?? text.length));
+  /^(?!NTM|VH|ĐBKK)[\p{Lu}\d]/u.test(text.slice(PLACE.exec(text)?.[0].length ?? text.length));
 
 const NO_PLACE =
   /^(?:Báo|Kết|Tổng|Bảng|Biểu|Phụ|Kinh|Văn|Nông|Công|Thu|Chi|Số|Danh|Kế|Năm|Quý|Sở|Ban|Phòng|Chỉ|Nội)\s/u;

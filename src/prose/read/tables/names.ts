@@ -126,7 +126,9 @@ export class RowNames {
     );
     if (unitCell !== '' && !isDitto(unitCell)) this.#ditto = unitCell;
     const parent = this.#above.at(-1);
-    const unit = unitInName ?? (isDitto(unitCell) ? this.#ditto : unitCell || parent?.unit);
+    const unit =
+      (unitCell === '%' ? unitCell : unitInName) ??
+      (isDitto(unitCell) ? this.#ditto : unitCell || parent?.unit);
     if (!hasFigures && this.#frames(cell)) return null;
     const labels = this.#above.map((one) => one.name).reverse();
     // Without numbers, nothing shows where the rows of a part end.

@@ -41,6 +41,21 @@ const withoutTransfers = <T extends Match & { one: Decided }>(rivals: T[]): T[] 
   return rivals.filter(({ one }) => !includesMore(one));
 };
 
+/** In characters. */
+const NEXT_CLAUSE = 60;
+
+/** "Có thêm 7 sản phẩm OCOP (1 sản phẩm 4 sao, [6 sản phẩm 3 sao])": the name of a part can match better than its whole. */
+const withoutParts = <T extends { one: Decided }>(rivals: T[]): T[] => {
+  const additions = rivals.map(({ one }) => one.fact).filter(({ isAddition }) => isAddition);
+  const isPart = ({ isAddition, start, value, relations }: MeasureFact) =>
+    !isAddition &&
+    relations.length === 0 &&
+    additions.some(
+      (all) => all.end < start && start - all.end < NEXT_CLAUSE && Number(value) < Number(all.value),
+    );
+  return rivals.filter(({ one }) => !isPart(one.fact));
+};
+
 /**
  * The best matching indicator of each measure. Different figures for the same indicator, period and unit cannot all
  * be right, so only the best match keeps it.
@@ -57,7 +72,7 @@ const matchOnce = (measures: readonly Decided[], suggest: Suggest): Map<Decided,
   const hasFigure = (one: Decided) => figureOf(one) !== '|';
   return new Map(
     [...cells.values()].flatMap((cell) => {
-      const numbered = withoutTransfers(cell.filter(({ one }) => hasFigure(one)));
+      const numbered = withoutParts(withoutTransfers(cell.filter(({ one }) => hasFigure(one))));
       // A name of the same meaning precedes every guess.
       const weigh = ({ one, score, probability }: (typeof cell)[number]) =>
         probability ?? 1 + score + (one.fact.relations.length ? COMPARED : 0);
