@@ -29,7 +29,8 @@ export function isWithdrawn(text: string, sentence: Sentence, next: Sentence | u
   );
 }
 
-const AGAINST_LEVEL = /(?:hơn|so với|vượt) (?:mức|(?:con )?số)((?: \p{L}+){0,3} ước(?: tính)?)?(?: là)? $/u;
+const AGAINST_LEVEL =
+  /(?:hơn|so với|vượt) (?:mức|(?:con )?số)((?: [A-Za-zÀ-ỹ]+){0,3} ước(?: tính)?)?(?: là)? $/u;
 const NOT_REACHED = /chứ (?:không|chưa) (?:được|đạt|tới|phải(?: là)?) $/u;
 const AS_ESTIMATED = /^ (?:(?:như |đã |được )*(?:báo cáo|ước)|trước đó)/u;
 /** A figure further from the result is a difference. */
