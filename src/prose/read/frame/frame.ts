@@ -10,7 +10,6 @@ import {
   endYear,
   inherited,
   isEnding,
-  isWithin,
   isYearToDate,
   none,
   OPENING,
@@ -32,6 +31,7 @@ import {
   sectionMode,
 } from './outline.ts';
 import type { PaperFrame } from './paper-frame.ts';
+import { datesLastClause, isAside, isRunning, LAST_EFFORT, namesYearInPassing } from './passing-times.ts';
 import type { PeriodCue } from './period-cues.ts';
 import { completeFrame } from './planned-year.ts';
 import { cuesInSection } from './section-cues.ts';
@@ -226,17 +226,6 @@ function frameFigures(
   if (!isItem) walk.beforeItems = scopes.paragraph;
 }
 
-/** "Giao quân [năm 2026] đủ 96 người", in a report on nine months: a year behind a name dates only that figure. */
-const namesYearInPassing = ({ mode, period }: Scope, paper: PaperFrame): boolean =>
-  paper.formal && mode === 'result' && period === String(paper.year) && isYearToDate(paper.period, paper);
-
-/** Among the results of a year, an aim for its last weeks holds for its own sentence. */
-const LAST_EFFORT = /^Phấn đấu (?:đến )?(?:cuối|hết) năm[^:]*$/u;
-
-/** An average or a sum over a term, amid a paragraph, holds for its own sentence. */
-const isAside = (words: string, period: string | null): boolean =>
-  words.startsWith('Bình quân ') || (period?.includes('/') === true && /^L(?:ũy|uỹ) kế /u.test(words));
-
 /** The lead named the month of a meeting or the year before, and the text now reports on its own year. */
 const returnsToYear = (stated: Scope, cues: readonly PeriodCue[], lead: Scope, paper: PaperFrame): boolean =>
   lead.period !== paper.period &&
@@ -244,20 +233,6 @@ const returnsToYear = (stated: Scope, cues: readonly PeriodCue[], lead: Scope, p
   isEnding(stated.period, paper) &&
   cues.some(({ compared, period }) => !compared && period === paper.period) &&
   (/-(?:\d\d|Q4)$/.test(lead.period ?? '') || endYear(lead.period) < endYear(paper.period));
-
-/** "Lúa đạt 900 tấn; đến ngày 15/11 trồng 112 ha ngô.": a yearly report goes on with the year. */
-function datesLastClause(
-  text: string,
-  [first]: readonly Draft[],
-  cues: readonly PeriodCue[],
-  paper: PaperFrame,
-): boolean {
-  const cue = cues.findLast(({ compared }) => !compared);
-  if (cue === undefined || !paper.formal || paper.period?.length !== 4) return false;
-  const before = text.slice(Math.max(0, cue.start - OPENING), cue.start);
-  const isLate = before.includes(';') || (first?.period === paper.period && first.end < cue.start);
-  return isLate && isWithin(cue.period, paper.period);
-}
 
 function withoutRemark(step: Step, scopes: Scopes): Step {
   const words = step.fresh ? findHeadingOfRemark(step.words, scopes) : null;
@@ -390,12 +365,6 @@ function turnPassage(scopes: Scopes, { mode, period }: Scope, paper: PaperFrame,
   else if (mode === 'target' && (years > 0 || (years === 0 && (onlyAims || paper.month <= 2))))
     scopes.passage = { mode, period };
 }
-
-/** "Thu ngân sách lũy kế 9 tháng …" in a report on one quarter or month: the sum is of this figure only. */
-const isRunning = (words: string, paper: PaperFrame): boolean =>
-  paper.titled &&
-  /(?:ũy|uỹ) kế|dồn/iu.test(words) &&
-  /^[^,;:.]{10,80}(?:lũy kế|luỹ kế)(?![A-Za-zÀ-ỹ])/iu.test(words);
 
 /** Spans of years in the text, the longest first: a term of 2025-2030 has targets for 2026-2030. */
 function termsOf(sentences: readonly Sentence[]): string[] {

@@ -39,7 +39,7 @@ const AGAINST_MARK = pattern(
 const AGAINST_FIGURE = pattern(
   `${WORD}(?:so với|đối chiếu với|đặt cạnh|thay cho) ${DESCRIBED}(?:\\S+ \\S+ là )?\\(?${HEDGE}$`,
 );
-const NOT_REACHED = pattern(`${WORD}chứ (?:không|chưa) (?:được|đạt|tới|phải(?: là)?) ${HEDGE}$`);
+export const NOT_REACHED = pattern(`${WORD}chứ (?:không|chưa) (?:được|đạt|tới|phải(?: là)?) ${HEDGE}$`);
 const FROM = pattern(`${WORD}từ (?:${MARK} )?${HEDGE}$`);
 const OF_PLAN = pattern(`(?:/ ?|${WORD}(?:trên|đủ) )${PLAN} (?:giao )?${IS}`);
 /** "(quy định tối thiểu [80%])", "trong khi nhiệm vụ được giao là [200 ha]". */

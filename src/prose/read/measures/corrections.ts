@@ -1,6 +1,7 @@
 // A figure that replaces one reported earlier: "đã ghi 2.535 tấn, nay sửa là 2.583 tấn", "đạt 112 tỷ đồng (số ước đã
 // báo cáo là 106 tỷ đồng)". The old figure is kept as a comparison, never as a measure.
 import { EARLIER_REPORT } from '../../facts.ts';
+import { NOT_REACHED } from '../grammar/reference-cues.ts';
 import type { Draft, Site } from '../site.ts';
 import { endOf, startOf } from '../text/spans.ts';
 import type { Sentence } from '../tokens/items.ts';
@@ -31,7 +32,6 @@ export function isWithdrawn(text: string, sentence: Sentence, next: Sentence | u
 
 const AGAINST_LEVEL =
   /(?:hơn|so với|vượt) (?:mức|(?:con )?số)((?: [A-Za-zÀ-ỹ]+){0,3} ước(?: tính)?)?(?: là)? $/u;
-const NOT_REACHED = /chứ (?:không|chưa) (?:được|đạt|tới|phải(?: là)?) $/u;
 const AS_ESTIMATED = /^ (?:(?:như |đã |được )*(?:báo cáo|ước)|trước đó)/u;
 /** A figure further from the result is a difference. */
 const MOST_REVISED = 0.2;

@@ -1,0 +1,380 @@
+// Words of the narration that a name can keep, whatever its unit. The examples bracket what goes.
+
+/** `cue` spares most names the pattern. */
+type Leftover = { cue: RegExp; pattern: RegExp; by?: string };
+
+export const LEFTOVERS: readonly Leftover[] = [
+  // "[Mạng lưới y tế] đạt 14 bác sĩ và 50 giường bệnh trên một vạn dân"
+  { cue: /y tế [bg]/u, pattern: /^(?:mạng lưới|hệ thống|ngành) y tế (?=bác s[ĩỹ]|giường bệnh)/iu, by: 'số ' },
+  // "GRDP [quý sau] cao hơn quý trước", "công nghiệp [phục hồi] ấn tượng", "du lịch [nổi] lên là trụ cột"
+  {
+    cue: / sau| hồi| nổi/u,
+    pattern:
+      / (?:(?:quý|tháng) sau|(?:chưa |dần )?(?:phục hồi|hồi phục)|nổi(?= đóng góp)|(?<=du lịch )nổi)(?= đóng góp$|$)/u,
+  },
+  // "[Điểm sáng nằm ở chỉ tiêu] xuất khẩu", "vượt [kế hoạch về] diện tích", "thu nhập [cao hơn nhiều nơi] đạt"
+  {
+    cue: /nằm ở|hoạch về| hơn |thành dự toán/u,
+    pattern:
+      /^(?:.* nằm ở (?:chỉ tiêu )?|kế hoạch về |[Hh]oàn thành dự toán (?=thu ))|(?<=\S+ \S+) (?:cao|thấp) hơn (?:nhiều|các|mức|so)(?![A-Za-zÀ-ỹ]).*$/u,
+  },
+  // "doanh thu [đạt] cao với 800 tỷ đồng", "giá trị trên một ha [nâng] từ 110 lên 118 triệu đồng"
+  {
+    cue: / (?:đạt|được|nâng)$/u,
+    pattern: /(?<=^(?:doanh thu|năng suất|sản lượng|giải quyết) .+) (?:đạt|được)$| nâng$/iu,
+  },
+  // "Sản lượng lúa[: toàn huyện] 5.000 tấn", "[Các chỉ tiêu được giao gồm:] GRDP"
+  { cue: /:/u, pattern: /:(?: toàn (?:tỉnh|huyện|xã|thành phố|thị xã))?$|^[^:]*chỉ tiêu [^:]*gồm: /u },
+  // "[Số] thu [này chủ yếu đến] từ xuất nhập khẩu"
+  {
+    cue: /chủ yếu |phần lớn /u,
+    pattern: /^(?:số|nguồn|khoản) thu (?:này |trên )?(?:chủ yếu |phần lớn )(?:đến |là )?từ /iu,
+    by: 'thu từ ',
+  },
+  // "[Chị là một trong số] lao động được tạo việc làm"
+  {
+    cue: /(?:một|nằm) trong /u,
+    pattern: /^.*(?:một|nằm) trong (?:(?:tổng )?số )?(?=.* (?:được|thành lập|thoát) )/u,
+  },
+  // "[Gạo ước] xuất 540.000 tấn", "kim ngạch [gạo xuất]"
+  {
+    cue: / xuất$/u,
+    pattern:
+      /^(kim ngạch )?(gạo|cà phê|chè|hồ tiêu|hạt điều|cao su|thủy sản|tôm|cá tra|rau quả)(?: ước| đã)? xuất$/iu,
+    by: '$1xuất khẩu $2',
+  },
+  // "Chỉ số sản xuất [năm ngoái] tăng 6%"
+  { cue: / năm ngoái$/u, pattern: /(?<!hơn|với|kỳ) năm ngoái$/u },
+  // "[cấp mới dự án] cấp mới dự án có vốn nước ngoài"
+  { cue: /dự án .*dự án/u, pattern: /^(\S+ \S+ dự án) (?=\1 )/u },
+  // "[Cán cân thương mại đạt mức] xuất siêu"
+  { cue: / siêu$/u, pattern: /^Cán cân.* mức (?=(?:xuất|nhập) siêu$)/u },
+  // "giải phóng mặt bằng 96 ha [phục vụ] 27 dự án", "giao quân [bảo đảm] 100% chỉ tiêu"
+  {
+    cue: / (?:phục vụ|bảo đảm|đảm bảo)$/u,
+    pattern: /(?<=mặt bằng) phục vụ$|(?<=quân|ngũ) (?:bảo đảm|đảm bảo)$/u,
+  },
+  // "[Chỉ tiêu về] tổng mức bán lẻ", "[đặt chỉ tiêu] giải quyết việc làm"
+  {
+    cue: /hỉ tiêu /u,
+    pattern: /^(?:đặt )?chỉ tiêu (?:về )?(?=tổng |thu |giải quyết |t[ỷỉ] lệ |kim ngạch )/iu,
+  },
+  // "Diện tích lúa [cả] năm 2026", "thu ngân sách [nửa] đầu năm", "dư nợ [tới ngày] 31/10"
+  {
+    cue: / (?:cả|nửa)$| tới /u,
+    pattern:
+      /(?<! giá| tất) cả$| nửa$|(?: tính| ước)? tới (?:hết|cuối|(?:hết )?ngày)$| tính tới(?= của )| tới nay/u,
+  },
+  // "Kiên định mục tiêu [tăng trưởng, An Sơn đạt] tốc độ tăng trưởng"
+  { cue: / đạt tốc độ /u, pattern: /^[^,]+, [^,]+ đạt (?=tốc độ )/u },
+  // "[Số liệu từ Cục Thống kê,] GRDP"
+  { cue: /^Số liệu /u, pattern: /^Số liệu (?:từ|của) [^,]+, /u },
+  // "[Duy nhất] khu vực dịch vụ tăng"
+  { cue: /uy nhất /u, pattern: /^(?:chỉ )?duy nhất (?:có |chỉ có )?/iu },
+  // "2 xã nông thôn mới nâng cao [Tân Lập], An Hòa"
+  { cue: /(?:cao|mẫu) \p{Lu}/u, pattern: /(?<=^xã .* (?:nâng cao|kiểu mẫu))(?: \p{Lu}\p{Ll}+){2}$/u },
+  // "đón lượt [khách] khách quốc tế", "lượng khách [kỷ lục]"
+  { cue: /khách khách| kỷ lục$/u, pattern: / khách(?= khách )|(?<!mức|lập|số) kỷ lục$/u },
+  // "48 dự án [có] tổng vốn đăng ký"
+  { cue: /dự án có$/u, pattern: / có$/u },
+  // "nước sạch [mới] đạt 78%"; "[TCDN - ]Quy mô GRDP", with the initials of the newspaper
+  {
+    cue: /(?:sạch|hóa|ngân) mới$| - (?:[Qq]uy mô|[Tt]ổng |[Tt]ốc độ|[Tt]hu |[Kk]im |GRDP)/u,
+    pattern:
+      /(?<=sạch|đô thị hóa|giải ngân) mới$|^(?!GRDP|GTSX|TTCN|NSNN)[A-ZĐ]{3,6} - (?=[Qq]uy mô|[Tt]ổng |[Tt]ốc độ|[Tt]hu |[Kk]im |GRDP)/u,
+  },
+  // "GRDP [ước] theo giá hiện hành"
+  {
+    cue: / ước/u,
+    pattern: / ước(?: tính)?(?= theo giá | \(giá )| ước (?:đạt mốc|chạm|tỉnh)$|(?<!hương|quy|thỏa|mơ) ước$/u,
+  },
+  // "Thu ngân sách [cao chưa từng] có", "thu ngân sách [lần đầu qua mốc]"
+  {
+    cue: / từng| đợi| qua| dần| mốc$| rõ$| nào$/u,
+    pattern:
+      / (?:(?:cao )?chưa từng(?: có| thấy)?|(?:cao |tăng )?(?:ngoài|vượt|hơn) mong đợi|(?:lần đầu(?: tiên)? |đã )?(?:qua(?: được)?|lên tới) mốc|(?:lần đầu(?: tiên)?|đã) qua(?: mức)?|năm nào|lớn dần.*|tiến rõ)$/u,
+  },
+  // "lượt khách quốc tế[, phần lớn là khách Hàn Quốc]"
+  { cue: /, phần /u, pattern: /, phần (?:lớn|nhiều|áp đảo)(?: .*)?$/u },
+  // "khách quốc tế [người]", "[khách khắp nơi về] lượt khách du lịch"
+  {
+    cue: /khách .* (?:người|lượt khách)/u,
+    pattern:
+      /(?<=^khách (?:quốc tế|nội địa|du lịch(?: đến tỉnh)?)) người$|^khách \p{Ll}[\p{Ll} ]* về (?=lượt khách)/iu,
+  },
+  // "vốn đầu tư công [chỉ] giải ngân"
+  { cue: / (?:chỉ|mới) giải ngân$/u, pattern: /(?<=công|bản)(?: chỉ| mới)+(?= giải ngân$)/u },
+  // "lượt khách[ - Ảnh 1]", the text of a picture
+  { cue: / - Ảnh /u, pattern: /(?: trong)? - Ảnh \d+$/u },
+  // "Thu ngân sách [mà] tỉnh phấn đấu", "năng suất lao động [đi] lên"
+  { cue: / mà$|hội đi$/u, pattern: / (?:mà|đi)$/u },
+  // "[Cục Thống kê ước] tổng sản phẩm", "[năm thứ hai liền tỉnh có] doanh nghiệp", "[nằm trong tốp đầu về] tỷ lệ giải ngân"
+  {
+    cue: / ước |^[Nn]ếu |phá về |lần đầu |thứ \S+ li[ềê]n|(?:tốp|top|nhóm) đầu/u,
+    pattern:
+      /^(?:(?:.*Thống kê|UBND|Sở |Cục |Cảng vụ|[Nn]gành ch(?:uyên môn|ức năng))[^,;]{0,30} ước (?:tính )?|[Nn]ếu (?:tỉnh |huyện |(?:\p{Lu}\p{Ll}+ ){2,3})|(?:bứt|đột) phá về |đánh dấu lần đầu (?:tiên )?|(?:đánh dấu |\d{4} (?:còn |cũng )?là )?năm thứ \S+ (?:liền|liên tiếp) (?:tỉnh |huyện )?|(?:nằm trong|thuộc|lọt) (?:tốp|top|nhóm) đầu[^,]{0,12} về )(?=\S+ \S+ \S|GRDP)/u,
+  },
+  // "[Đứng thứ hai là] khu vực công nghiệp", "[Các] chỉ số sản xuất", "dịch vụ [giữ vai trò trụ đỡ]"
+  {
+    cue: / là khu vực |^Các chỉ số| giữ vai | vượt nhiều /u,
+    pattern: /^(?:thứ )?(?:hai|ba) là (?=khu vực )|^Các (?=chỉ số)|(?<=\S+ \S+) (?:giữ vai|vượt nhiều) .*$/u,
+  },
+  // "vụ tai nạn giao thông[(3)]", the mark of a footnote
+  { cue: /\(\d/u, pattern: /(?<=\p{Ll})\(\d{1,2}\)/u },
+  // "90% chi bộ [trở lên] hoàn thành tốt nhiệm vụ"
+  { cue: / trở lên /u, pattern: /(?<=^(?:tổ chức (?:cơ sở )?đảng|chi bộ|đảng viên)) trở lên(?= )/iu },
+  // "người [cũng đã] được giải quyết việc làm"
+  { cue: / cũng /u, pattern: / cũng(?: đã)?(?= được )/u },
+  // "[thu hoạch] sản lượng lúa", "[hộ] hộ cận nghèo"
+  { cue: /hoạch sản lượng|^hộ hộ /u, pattern: /^(?:thu hoạch (?=sản lượng )|hộ (?=hộ ))/iu },
+  // "[Khách đông hơn kéo] tổng thu du lịch", "[tháng vừa rồi đã đưa] doanh thu"
+  {
+    cue: / (?:kéo|đưa|đẩy|giúp) /u,
+    pattern:
+      /^\S+ \S+.* (?:kéo|đưa|đẩy|giúp) (?=tổng |doanh thu|kim ngạch|t[ỷỉ] (?:lệ|trọng)|thu ngân sách|sản lượng|lượng khách)/u,
+  },
+  // "khu vực [3] dịch vụ", "vốn đầu tư[, hết] năm 2026", "công nghiệp [bật] mạnh"
+  {
+    cue: /vực [123]|(?:,| xã hội) hết| (?:bật|gây)$/u,
+    pattern:
+      /(?<=^khu vực) [123](?= [A-Za-zÀ-ỹ])|(?:,|(?<= xã hội)) hết(?= so với |$)|(?<! nổi) bật$| gây$/iu,
+  },
+  // "Cơ cấu đã [khác trước,] công nghiệp tăng 15%"
+  { cue: /^khác /u, pattern: /^khác (?:trước|xưa), /u },
+  // "Tỷ lệ hộ nghèo [theo chuẩn] giai đoạn 2022-2025", "tai nạn giao thông 3 [vụ]"
+  { cue: / theo chuẩn$|thông vụ/u, pattern: /(?<=nghèo) theo chuẩn$|(?<=tai nạn giao thông) vụ/iu },
+  // "2 sản phẩm OCOP 3 sao [là bánh đa và mật ong]"
+  { cue: /(?:sao|OCOP) (?:là|gồm) /u, pattern: /(?<=sao|OCOP) (?:là|gồm) .*$/u },
+  // "kỷ luật 21 đảng viên, trong đó khiển trách 16": they undergo it
+  {
+    cue: /kỷ luật /u,
+    pattern: /(?<=^(?:đảng viên|tổ chức đảng) )(?:thi hành )?kỷ luật (?=khiển|cảnh|cách|khai)/iu,
+    by: 'bị ',
+  },
+  // "Ngành [thanh tra tiến hành] 96 cuộc thanh tra"
+  { cue: / thanh tra/u, pattern: /^thanh tra (?:tiến hành|triển khai|thực hiện) (?=thanh tra)/iu },
+  // "đàn lợn [mới] đạt 45.000 con", "diện tích rừng trồng [sau nghiệm thu]"
+  {
+    cue: /àn .* mới$| nghiệm thu$/u,
+    pattern: /(?<=^(?:tổng )?đàn(?: \S+){1,2}) mới$| (?:sau|qua) nghiệm thu$/iu,
+  },
+  // "doanh nghiệp đã [giúp] xóa 900 nhà tạm"
+  {
+    cue: /^giúp /u,
+    pattern:
+      /^giúp (?:đỡ )?(?=xóa|xoá|xây|sửa)|^giúp (?:tỉnh |huyện |(?:\p{Lu}\p{Ll}+ ){2,3})(?=đón |thu hút )/u,
+  },
+  // "Quỹ Vì người nghèo [ước thu] 198 triệu đồng"
+  { cue: / thu$/u, pattern: /(?<=^(?:quỹ|thuế) .*)(?: ước)?(?<!doanh|nguồn|số|tổng|truy|phải|đã) thu$/iu },
+  // "tỷ trọng [từng khu vực ước là:] dịch vụ"
+  { cue: / là: /u, pattern: /(?<=^t[ỷỉ] trọng) (?:từng|các) [^:]*:|(?: ước)? là(?=:)/u },
+  // "[Hai] lĩnh vực công nghiệp", "[Nhóm] nông, lâm nghiệp", "xây dựng [tìm lại đà]", "tỷ trọng dịch vụ [chuyển dịch đúng hướng]"
+  {
+    cue: /^(?:Hai|Nhóm) | lại đà$| đúng/u,
+    pattern:
+      /^Hai (?=lĩnh vực|khu vực)|^Nhóm (?=nông,)| (?:tìm|lấy) lại đà$| (?:dịch chuyển|chuyển dịch) đúng.*$/u,
+  },
+  // "Thu ngân sách [lên mức] 900 tỷ đồng", "quy mô GRDP [lớn] dần", "tăng trưởng [thuộc loại] cao"
+  {
+    cue: / (?:lên|mức|lớn|loại|nhóm|đi|là|quanh|con số)$/u,
+    pattern:
+      /(?<!trở|vươn|đi|tốt) lên(?: mức| hai con số)?$|(?<=^quy mô (?:GRDP|(?:nền )?kinh tế)) lớn$| (?:thuộc (?:loại|nhóm)|lại đi|chỉ quanh|là)$|(?<=nghiệp) đi$/iu,
+  },
+  // "chỉ số giá bình quân [bình quân]"
+  { cue: /quân bình quân/u, pattern: /(?<=bình quân) bình quân/u },
+  // "Với quy mô GRDP[, UBND tỉnh] ước đạt", "vận tải hành khách [có khối lượng]", "thu ngân sách [qua ngưỡng]"
+  { cue: /, UBND \S+$| khối lượng$| ngưỡng$/u, pattern: /, UBND \S+$| có khối lượng$| qua ngưỡng$/u },
+  // "Tỷ lệ che phủ rừng: ổn định ở mức 58%" takes its name twice, and "Khám chữa bệnh: khám 900 lượt" its verb
+  { cue: /: |^khám khám/u, pattern: /^(.+): \1$|^(khám) \2(?= )/iu, by: '$1$2' },
+  // "[Không để] học sinh bỏ học quá 1%", "[Kiềm chế] số vụ cháy", "tỷ lệ hỏa táng [nâng lên]"
+  {
+    cue: /^K(?:hông để|iềm chế) | nâng lên$/u,
+    pattern: /^Không để (?!xảy)|^Kiềm chế (?=số |t[ỷỉ] )|(?<=^t[ỷỉ] lệ .*) nâng lên$/iu,
+  },
+  // A straight closing quotation mark goes with the punctuation after a name
+  { cue: /"/u, pattern: /^[^"]* "\p{Lu}[^"]*$/u, by: '$&"' },
+  // "vụ [về] tai nạn giao thông"
+  { cue: /^vụ về /u, pattern: /(?<=^vụ) về(?= tai nạn| cháy| phạm pháp| tội phạm)/u },
+  // "[về] công nghiệp - xây dựng"
+  { cue: /^[Vv]ề /u, pattern: /^về (?=công nghiệp|nông|dịch vụ)/iu },
+  // "[giải quyết việc làm] đi làm việc ở nước ngoài", a part of the jobs
+  { cue: /việc làm đi /u, pattern: /^(?:giải quyết|tạo) việc làm(?= đi )/iu, by: 'lao động' },
+  // "giá trị sản xuất [ước thực hiện]", "sản lượng thủy sản [mở rộng]", "năng suất [khá hơn trước]", "thu ngân sách [tốt]"
+  {
+    cue: / (?:thực hiện|rộng|hơn trước|tốt|mức kỷ lục)$/u,
+    pattern:
+      / (?:ước thực hiện|(?:khá|cao|tốt) hơn trước|lên mức kỷ lục)$|(?<=^(?:tổng )?(?:sản lượng|diện tích) .+) mở rộng$|(?<=ngân sách(?: nhà nước)?) tốt$/iu,
+  },
+  // "trồng rừng[, chú trọng cây gỗ lớn]", "muối[, giá bán cao hơn năm trước]"
+  {
+    cue: /, (?:chú trọng|giá bán|ưu tiên|tập trung) /u,
+    pattern: /, (?:chú trọng|giá bán|ưu tiên|tập trung (?:ở|tại|chủ yếu)) .*$/u,
+  },
+  // "Cơ cấu kinh tế [nghiêng dần về dịch vụ]: nông nghiệp"
+  {
+    cue: /ơ cấu kinh tế .+: /u,
+    pattern: /(?<=^cơ cấu kinh tế) (?:nghiêng|tiếp tục|chuyển|dịch chuyển|đang|đã) [^:]*(?=: )/iu,
+  },
+  // "chủ [rừng] trồng rừng", "Sở Văn hóa, Thể thao và [Du lịch, tỉnh] đón"
+  {
+    cue: /^rừng trồng rừng|^Du lịch, /u,
+    pattern: /^rừng (?=trồng rừng)|^Du lịch, (?:toàn )?(?:tỉnh|huyện) /u,
+  },
+  // "lữ hành [thu] 167 tỷ đồng"
+  {
+    cue: /(?:trú|hành|uống) thu$/u,
+    pattern: /^(?:các )?((?:cơ sở |dịch vụ )?(?:lưu trú|lữ hành|ăn uống)) thu$/iu,
+    by: 'doanh thu $1',
+  },
+  // "GRDP [theo] (giá so sánh 2010)", "giải phóng mặt bằng [đất]"
+  { cue: / theo \(|bằng đất$/u, pattern: / theo(?= \(giá )|(?<=mặt bằng) đất$/u },
+  // A quotation whose opening mark went with the start of the name
+  { cue: /”/u, pattern: /(?<=^[^“]*)”/u },
+  // "Tỷ lệ hộ nghèo [theo kết quả rà soát]"
+  { cue: / rà soát/u, pattern: /(?<=nghèo) (?:theo|qua|sau)(?: kết quả)?(?: điều tra,?)? rà soát.*$/u },
+  // "Thu ngân sách [theo hệ thống Tabmis]", "sản lượng lúa [trong năm qua]"
+  {
+    cue: / (?:qua|chiếu|cuộc|Tabmis|TABMIS)$/u,
+    pattern:
+      /(?<=^(?:t[ỷỉ] lệ|độ|tổng (?!số)|thu|chi|sản lượng|diện tích|giá trị|kim ngạch|doanh thu|giải ngân).{4,}) (?:trong năm qua|sau đối chiếu|rốt cuộc|(?:theo|trên) (?:hệ thống )?tabmis)$/iu,
+  },
+  // "Tỷ lệ tham gia bảo hiểm y tế [chính thức]", unlike "số đảng viên chính thức"
+  {
+    cue: / chính thức$/u,
+    pattern:
+      /(?<=^(?:t[ỷỉ] lệ|độ|tổng (?!số)|thu|chi|sản lượng|diện tích|giá trị|kim ngạch|doanh thu).{4,})(?<!phi|không|viên|triển|việc làm|vực|lao động|kênh) chính thức$/iu,
+  },
+  // "[Tỉnh] lao động đi làm việc ở nước ngoài", "[người lớp] đào tạo nghề"
+  {
+    cue: /lao động đi | lớp (?:đào|dạy)/u,
+    pattern: /^(?:Tỉnh|Huyện|Xã) (?=lao động đi )|^(?:người|lao động) lớp (?=(?:đào tạo|dạy) nghề)/u,
+  },
+  // "[góp công] kiên cố hóa đường", "[vận động mạnh thường quân] xây nhà", "thành lập mới [cho] doanh nghiệp"
+  {
+    cue: /góp công |thường quân |hảo tâm |lập mới cho /u,
+    pattern:
+      /^(?:góp công|vận động (?:các )?(?:mạnh thường quân|nhà hảo tâm)) (?=kiên cố|bê tông|xây)|(?<=lập mới) cho(?= doanh nghiệp)/iu,
+  },
+  // "Chỉ tiêu trồng rừng [không hoàn thành] khi chỉ được 412 ha"
+  { cue: /không hoàn thành$/u, pattern: /(?<=^(?:trồng|thu|giải|kết nạp|tạo) .*) không hoàn thành$/iu },
+  // "[Trạm y tế giữ vững chuẩn quốc gia,] trẻ em suy dinh dưỡng"
+  { cue: /quốc gia, /u, pattern: /^.* (?:giữ vững|duy trì) chuẩn quốc gia, /u },
+  // "Kết nạp 90 đảng viên, nâng tổng số [toàn Đảng bộ] lên 4.000 đồng chí"
+  { cue: /số toàn Đảng bộ$/u, pattern: /toàn Đảng bộ$/u, by: 'đảng viên' },
+  // "[Nước sinh hoạt:] 95% dân số dùng nước hợp vệ sinh", "[bình xét] 900/950 hộ [đăng ký] đạt gia đình văn hóa"
+  {
+    cue: /hoạt: |bình xét hộ/u,
+    pattern: /^nước sinh hoạt: (?=.*nước)|bình xét (hộ )(?:đăng ký )?(?=đạt )/u,
+    by: '$1',
+  },
+  // "[Lĩnh vực nông nghiệp ước] sản lượng lúa"
+  { cue: / ước /u, pattern: /^lĩnh vực .* ước (?=sản lượng \S|diện tích \S)/iu },
+  // "Theo Sở Văn hóa, Thể thao và [Du lịch, An Sơn] đón lượt khách"
+  { cue: /^Du lịch, /u, pattern: /^Du lịch, (?:\p{Lu}\p{Ll}+ ){1,3}(?=đón |thu hút )/u },
+  // "Đây là [năm] tốc độ tăng trưởng cao nhất", "[Dù khó khăn, Đảng bộ vẫn] kết nạp"
+  { cue: /^năm tốc độ|vẫn kết nạp/u, pattern: /^năm (?=tốc độ)|^.* vẫn (?=kết nạp)/u },
+  // "kim ngạch xuất khẩu [của doanh nghiệp tỉnh qua cửa khẩu cả nước]" is how a locality's own trade is defined
+  {
+    cue: /khẩu (?:trên )?cả nước$/u,
+    pattern:
+      / của (?:các )?doanh nghiệp (?:tỉnh|thành phố|TP\S*) (?:qua|tại) (?:các )?cửa khẩu (?:trên )?cả nước$/iu,
+  },
+  // "Khối doanh nghiệp tư nhân [ước thu ngân sách]": it pays, and the budget collects
+  {
+    cue: /^Khối .* thu/u,
+    pattern: /^Khối (doanh nghiệp .+?)(?: ?ước)? thu(?: ngân sách(?: nhà nước)?)?$/iu,
+    by: 'thu từ khối $1',
+  },
+  // "tỷ trọng [lần lượt] dịch vụ", "giải ngân [cả năm] của tỉnh", "vốn của tỉnh [này] từ ngân sách"
+  {
+    cue: / lần lượt| cả năm của| này | trong một$/u,
+    pattern: / lần lượt| cả năm(?= của)|(?<=tỉnh|thành phố) này(?= )| trong một$/u,
+  },
+  // "sản lượng thóc [hai] vụ xuân", a part of both seasons
+  {
+    cue: / (?:hai|ba) vụ /u,
+    pattern: / (?:cả )?(?:hai|ba)(?= vụ (?:(?:đông |chiêm )?xuân|mùa|hè thu|thu đông)$)/iu,
+  },
+  // "Tỉnh [chỉ] thu hút vốn FDI"
+  { cue: /chỉ (?:thu hút|đón) /u, pattern: /^chỉ (?=thu hút|đón)/u },
+  // "Chỉ số sản xuất [(cả năm)]": the period states that
+  { cue: /năm\)$/u, pattern: / \((?:tính )?(?:chung )?cả năm\)$/u },
+  // "đàn bò [phát triển] lên 900 con"
+  {
+    cue: /[Đđ]àn |iện tích /u,
+    pattern:
+      /(?<=^(?:tổng )?(?:đàn|diện tích)(?: \S+){1,4}?) (?:(?:được|đã|tiếp tục) )*(?:phát triển|nhân rộng|sinh sôi|nhân(?<=đàn .*)|gây dựng|giữ vững|giữ)(?: mạnh| nhanh| ổn định)?$/iu,
+  },
+  // "9.000 lượt [là] khách quốc tế"
+  { cue: /^lượt .*là /u, pattern: /(?<=^lượt )(?:khách |người )?là (?=(?:du )?khách)/u },
+  // "lượt khách [đặt chân tới huyện]"; a named site makes the figure a part
+  {
+    cue: /khách.* (?:đặt chân|ghé|tìm|đổ|ra) /u,
+    pattern:
+      /(?<=khách(?: du lịch| quốc tế| nội địa)?) (?:đã )?(?:đặt chân|ghé|tìm|đổ|ra)(?: (?:lên|đến|tới|về|với|thăm|qua))* (?:tỉnh|huyện(?: đảo)?|thành phố|thị xã|đảo|địa phương|(?:vùng|mảnh) đất)$/u,
+  },
+  // A quotation that began before the name
+  { cue: /["”] /u, pattern: /^[^"“]*["”] (?![^"]*")(?=\S+ \S)/u },
+  // "Khu vực I [(nông nghiệp)]"
+  { cue: /vực I+ \(/u, pattern: /(?<=vực I+) \((?:nông|công|dịch vụ|thương mại)[^()]*\)/iu },
+  // The index is that of all industry.
+  { cue: /nghiệp toàn ngành/u, pattern: /(?<=^chỉ số sản xuất công nghiệp) toàn ngành/iu },
+  // "An Sơn kết thúc năm [với vị thế] xuất siêu"
+  { cue: / vị thế /u, pattern: /^.* vị thế (?=(?:xuất|nhập) siêu$)/u },
+  // "[Đây là nơi] thu hút FDI [nhiều thứ 4 cả nước]"
+  {
+    cue: /là (?:nơi|địa phương|tỉnh) /u,
+    pattern:
+      /^(?:\S+ ){1,3}là (?:nơi|địa phương|tỉnh) (?:có )?(.+) (?:nhiều|lớn|cao) (?:nhất|thứ \S+) (?:cả nước|vùng|khu vực|tỉnh)$/u,
+    by: '$1',
+  },
+  // "TNGT [vụ]", "đi làm việc ở nước ngoài theo hợp đồng [người]": the unit, which the name does not need
+  { cue: /TNGT vụ|đồng người$/u, pattern: /(?<=^TNGT) vụ|(?<=hợp đồng) người$/u },
+  { cue: /hình sự vụ$/u, pattern: /^[Pp](hạm pháp hình sự) vụ$/u, by: 'vụ p$1' },
+  // "hoàn thành tốt nhiệm vụ 231/254 đồng chí [được đánh giá]"
+  { cue: / được (?:đánh giá|xếp loại)$/u, pattern: /(?<=nhiệm vụ|trở lên) được (?:đánh giá|xếp loại)$/u },
+  {
+    cue: /^đồng chí hoàn /u,
+    pattern: /^đồng chí(?= hoàn thành (?:tốt|xuất sắc) nhiệm vụ)/u,
+    by: 'đảng viên',
+  },
+  { cue: /viên [Kk]hiển /u, pattern: /^đảng viên [Kk]hiển trách$/u, by: 'đảng viên bị khiển trách' },
+  { cue: /viên (?:cảnh|cách) /u, pattern: /^đảng viên(?= (?:cảnh cáo|cách chức)$)/u, by: 'đảng viên bị' },
+  // "tiêm chủng đầy đủ 59/62 cháu [đạt] 95%"
+  { cue: /đầy đủ đạt$/u, pattern: / đạt$/u },
+  // "thoát nghèo 134 hộ"
+  { cue: /nghèo hộ$/u, pattern: /^((?:thoát|tái) (?:cận )?nghèo) hộ$/iu, by: 'hộ $1' },
+  // Those who are sent abroad are listed among the jobs created, whose verb is not theirs.
+  {
+    cue: /việc làm .*nước ngoài/u,
+    pattern:
+      /^(?:giải quyết|tạo) việc làm(?: mới)? cho (?=(?:lao động|người) đi làm việc (?:có thời hạn )?(?:ở|tại) nước ngoài)/iu,
+    by: 'đưa ',
+  },
+  // "[các doanh nghiệp] đạt kim ngạch xuất khẩu": nobody else exports
+  {
+    cue: /khẩu các doanh/u,
+    pattern: /(?<=^(?:tổng )?kim ngạch (?:xuất|nhập) khẩu) các doanh nghiệp(?=$|(?: \p{Lu}\p{Ll}+)+$)/u,
+  },
+  // "trong đó nuôi trồng [góp] 900 tấn", "Bình Hà, [nơi] diện tích chè là …"
+  { cue: / góp$/u, pattern: /(?<=^sản lượng .*?)(?: đóng)? góp$/u },
+  { cue: /^nơi /u, pattern: /^nơi (?=diện tích|sản lượng|t[ỷỉ] lệ|thu nhập)/u },
+  // "Nhân dân cùng [Nhà nước] bê tông hóa 2 km"
+  { cue: /^Nhà nước /u, pattern: /^Nhà nước (?=bê tông|cứng h|kiên cố|làm mới)/u },
+  // "Riêng trồng rừng [thì mới] đạt 90 ha"
+  { cue: / thì mới$/u, pattern: / thì mới$/u },
+  // "[triển khai đồng bộ các biện pháp] thu ngân sách, ước đạt …"
+  { cue: / pháp thu /u, pattern: /^(?:triển khai|thực hiện) .*(?:biện|giải) pháp (?=thu ngân sách)/u },
+  // "dự án FDI [đến] từ 14 quốc gia", "doanh thu ước [tính] của tỉnh", "tổng chi [ước thực hiện hết] năm"
+  {
+    cue: /dự án.* đến$| tính của | hiện hết$/u,
+    pattern: /(?<=dự án.*) đến$|(?<=^doanh thu.*)(?<! máy) tính(?= của )| (?:ước )?thực hiện hết$/iu,
+  },
+  // Those admitted to the Party are its new members
+  {
+    cue: /uần chúng/u,
+    pattern:
+      /^(?:(?:làm lễ |xét |tổ chức (?:lễ )?)?kết nạp (?:được |cho )?quần chúng(?: ưu tú)?|(?:số )?quần chúng(?: ưu tú)? (?:(?:đã|vinh dự|được) )*(?:kết nạp|đứng|gia nhập))(?: vào| trong)?(?: hàng ngũ)?(?: của)? Đảng$|^kết nạp quần chúng ưu tú$/iu,
+    by: 'kết nạp đảng viên',
+  },
+];
