@@ -12,6 +12,7 @@ import type { Store } from '../../src/store/connect.ts';
 import { openTestStore } from '../harness/database.ts';
 import { openSnapshot } from '../harness/snapshot.ts';
 import { CHROMIUM } from './chromium.ts';
+import { createTabPool } from './tabs.ts';
 
 /** Viewport widths: all columns visible, a tablet, and a phone. */
 export const WIDE = 1280;
@@ -25,8 +26,7 @@ export type TestApp = {
   address: string;
   running: Running;
   /**
-   * Opens a page signed in as `who` (null: signed out), passes it to `use` and closes it. Errors on the page fail the
-   * test.
+   * Passes an empty tab, signed in as `who` (null: signed out), to `use`. Errors on the page fail the test.
    */
   withPage: (
     who: Who | null,
@@ -47,18 +47,6 @@ const ARGUMENTS = [
   // A page lives for seconds: optimizing its scripts and frequent garbage collection cost more than they save.
   '--js-flags=--max-opt=1 --min-semi-space-size=32',
 ];
-
-/** Upper limit, in milliseconds, of a random delay of each response. It exposes assertions that do not wait. */
-const LATENCY = Number(process.env.PLENUM_TEST_LATENCY ?? 0);
-
-const delayResponses = (limit: number) => {
-  const send = globalThis.fetch;
-  globalThis.fetch = async (...request) => {
-    const response = await send(...request);
-    await new Promise((resolve) => setTimeout(resolve, Math.random() * limit));
-    return response;
-  };
-};
 
 const openDemonstration = async (): Promise<Store> => {
   const file = inject('demonstration');
@@ -91,26 +79,19 @@ export const startApp = async ({ instead, also }: { instead?: Load; also?: Load 
   );
   const browser = await chromium.launch({ executablePath: CHROMIUM, args: ARGUMENTS });
   const sessions = new Map<Who, BrowserState>();
-  const withPage: TestApp['withPage'] = async (who, width, use) => {
-    const context = await browser.newContext({
-      viewport: { width, height: width === PHONE ? 844 : 900 },
-      baseURL: url,
-      locale: 'vi-VN',
-      reducedMotion: 'reduce',
-      ...(who && { storageState: await signedIn(browser, url, who, sessions) }),
-    });
-    try {
-      if (LATENCY) await context.addInitScript(delayResponses, LATENCY);
-      const page = await context.newPage();
-      page.setDefaultTimeout(45_000);
+  const lendTab = createTabPool(browser, url);
+  const withPage: TestApp['withPage'] = (who, width, use) =>
+    lendTab(async (page) => {
+      const context = page.context();
+      await page.setViewportSize({ width, height: width === PHONE ? 844 : 900 });
+      if (who) await context.addCookies((await signedIn(browser, url, who, sessions)).cookies);
       const errors: Error[] = [];
-      page.on('pageerror', (error) => errors.push(error));
+      const collect = (error: Error) => errors.push(error);
+      page.on('pageerror', collect);
       await use(page, context);
+      page.off('pageerror', collect);
       if (errors.length) throw errors[0]!;
-    } finally {
-      await context.close();
-    }
-  };
+    });
   return {
     address: url,
     running,

@@ -45,7 +45,10 @@ describe('the entry grid', () => {
   it('is accessible on desktop and phone, in both languages', async () => {
     await app.withPage('vanphong', WIDE, async (page) => {
       for (const lang of ['vi', 'en']) {
-        await page.addInitScript((chosen) => localStorage.setItem('plenum.lang', chosen), lang);
+        await using _script = await page.addInitScript(
+          (chosen) => localStorage.setItem('plenum.lang', chosen),
+          lang,
+        );
         await open(page);
         await expectAccessibleAtBothSizes(page);
       }

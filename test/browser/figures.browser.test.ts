@@ -124,7 +124,10 @@ describe('pages', () => {
         `/app/plans/${target.indicator!.id}?period=2021`,
       ];
       for (const lang of ['vi', 'en']) {
-        await page.addInitScript((chosen) => localStorage.setItem('plenum.lang', chosen), lang);
+        await using _script = await page.addInitScript(
+          (chosen) => localStorage.setItem('plenum.lang', chosen),
+          lang,
+        );
         for (const path of paths) {
           await page.goto(path);
           await page.locator('#main h1').waitFor();

@@ -67,7 +67,7 @@ it('casts a secret ballot without a cookie, once, from the device that got it', 
     await app.withPage('uyvien', PHONE, async (phone) => {
       await phone.goto(`${address}/votes`);
       await phone.getByText('đã được phát cho một máy khác').waitFor();
-      await phone.addInitScript('delete Crypto.prototype.subtle');
+      await using _script = await phone.addInitScript('delete Crypto.prototype.subtle');
       await phone.reload();
       await phone.getByText('địa chỉ không phải https').waitFor();
     });

@@ -105,6 +105,7 @@ const conduct = async (chair: Page, member: Page, screen: Page) => {
   await choose(chair, /\d\. Kết quả thực hiện Nghị quyết/, 'Chuyển sang mục này');
   await confirm(chair, 'Kết thúc họp kín');
   await vote(chair, member, screen);
+  await member.clock.setSystemTime(Date.now());
 };
 
 describe('the day of a conference', () => {
