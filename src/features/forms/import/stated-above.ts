@@ -1,7 +1,7 @@
 // What a sheet states for all its figures: the period and the place in the lines above the header, else in its name.
 import type { SheetCells } from '../../../formats/read/index.ts';
 import { parsePeriod } from '../../../kernel/period.ts';
-import { fold } from '../../../prose/read/tables/heads.ts';
+import { fold } from '../../../prose/read/tables/name-kinds.ts';
 import { periodCode, periodIn } from '../../../prose/read/tables/periods.ts';
 import { readTitle } from '../../../prose/read/tables/titles.ts';
 import type { Mapping } from '../contract/import.ts';

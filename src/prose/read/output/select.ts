@@ -3,7 +3,7 @@
 import { isResultKind } from '../../../kernel/measure-kinds.ts';
 import type { CountDraft } from '../counts/counts.ts';
 import type { Draft } from '../site.ts';
-import { namesQuantity } from '../tables/heads.ts';
+import { namesQuantity } from '../tables/name-kinds.ts';
 import { wordKey } from '../text/normalise.ts';
 
 /** One such word marks a text as a public matter: a body, a locality, a plan or a result. */

@@ -5,7 +5,7 @@ import type { Line } from '../text/lines.ts';
 import { endOf, startOf } from '../text/spans.ts';
 import { holdsFigure, isDay, readCell } from './cells.ts';
 import type { Flattened } from './flattened-tables.ts';
-import { namesQuantity } from './heads.ts';
+import { namesQuantity } from './name-kinds.ts';
 import type { Row } from './tables.ts';
 
 type Cell = Line & {

@@ -1,6 +1,7 @@
 // Tells apart columns that would otherwise have the same meaning, so that none replaces another.
 import type { Line } from '../text/lines.ts';
-import { asLaterWords, type Column, fold } from './heads.ts';
+import type { Column } from './heads.ts';
+import { asLaterWords, fold } from './name-kinds.ts';
 
 /**
  * "Huyện | Xã", "Xã | Chỉ tiêu", "Lĩnh vực | Chỉ tiêu": of several columns of names before the figures, one names the

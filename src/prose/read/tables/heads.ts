@@ -3,6 +3,7 @@
 import { isProvince } from '../../../kernel/provinces.ts';
 import type { FactKind, PriceBasis } from '../../facts.ts';
 import { countUnitOf, isUnit } from './cells.ts';
+import { asLaterWords, fold, isPlaceName, isWhole, namesQuantity } from './name-kinds.ts';
 import { type PeriodMention, periodIn } from './periods.ts';
 
 export type ColumnRole =
@@ -112,40 +113,6 @@ const COMPARES =
 const ONLY_SHARE = /^\(?(?:tỷ lệ|tỉ lệ|tl|tiến độ)?\s*\(?%?\)?$/u;
 const CHANGE = /tăng|giảm|\+\s*\/?\s*-/u;
 const UNIT = /\(\s*(?:đvt\s*:\s*|đơn vị(?: tính)?\s*:\s*)?([^()]{1,30})\)|,\s*(%)$/u;
-/** Nouns that open the name of a quantity. A row or column without one inherits it from its parent. */
-const QUANTITY =
-  /^(?:tổng|số|tỷ lệ|tỉ lệ|tỷ trọng|tỷ suất|diện tích|năng suất|sản lượng|giá trị|doanh thu|doanh số|thu|chi|vốn|nguồn vốn|mức|dân số|thu nhập|lao động(?!(?:,| -| và) (?:đời sống|việc làm|xã hội|dạy nghề|đào tạo|thương binh|giảm nghèo))|hộ|kim ngạch|tốc độ|chỉ số|độ|mật độ|quy mô|khối lượng|công suất|bình quân|lượt|lượng|huy động|giải ngân|xuất khẩu|nhập khẩu|cơ cấu|grdp|nợ|dư nợ|trị giá|kinh phí|chênh lệch|điểm|đàn|sĩ số)(?![A-Za-zÀ-ỹ])/iu;
-export const namesQuantity = (name: string): boolean => QUANTITY.test(name);
-
-const PLACE =
-  /^(?:các )?(?:xã|phường|thị trấn|huyện|quận|thị xã|thành phố|tp\.?|tx\.|tt\.|tỉnh|thôn|ấp|bản|làng|khóm|khu phố|tổ dân phố|đặc khu)\s+/iu;
-/** The heading of the social targets, unlike "Xã Hội Sơn". */
-const SOCIETY = /^xã hội(?: ?[-–,:&(]| và | môi trường|$)/iu;
-/** "Xã An Hòa": the name of a place with its level; "xã đạt chuẩn" and "xã NTM" are none. */
-export const isPlaceName = (text: string): boolean =>
-  text.length < 60 &&
-  !SOCIETY.test(text) &&
-  /^(?!NTM|VH|ĐBKK)[\p{Lu}\d]/u.test(text.slice(PLACE.exec(text)?.[0].length ?? text.length));
-
-const NO_PLACE =
-  /^(?:Báo|Kết|Tổng|Bảng|Biểu|Phụ|Kinh|Văn|Nông|Công|Thu|Chi|Số|Danh|Kế|Năm|Quý|Sở|Ban|Phòng|Chỉ|Nội)\s/u;
-/** "An Hòa": a name in capitals without its level, which only its neighbours make a place. */
-export const isBareName = (text: string): boolean =>
-  /^\p{Lu}\p{Ll}*(?:[\s-]\p{Lu}\p{Ll}*){1,3}$/u.test(text) && !NO_PLACE.test(text);
-const WHOLE =
-  /^(?:toàn (?:huyện|tỉnh|xã|thành phố|thị xã|quận|phường|địa bàn|ngành|khu vực)|tổng(?: số| cộng| chung| hợp)?|cộng|chung|cả (?:tỉnh|huyện|nước)|bình quân chung|(?:grand |sub-? ?)?totals?)$/iu;
-/** A column or row for all the others together. */
-export const isWhole = (text: string): boolean => WHOLE.test(text.trim().replace(/[:.]$/, ''));
-
-export const fold = (text: string): string =>
-  text
-    .toLowerCase()
-    .replace(/\s\s+|[^\S ]/g, ' ')
-    .trim();
-
-/** For a name that follows other words; an abbreviation keeps its capitals. */
-export const asLaterWords = (name: string): string => name.replace(/^\p{Lu}(?!\p{Lu})/u, fold);
-
 /** The unit of measure in a header or title, in parentheses or after "ĐVT:". */
 export function unitIn(text: string): string | undefined {
   const stated = /(?:đvt|đơn vị(?: tính| tiền)?|đv tính)\s*:\s*((?:1[.,]?000\s+)?[^.;,)(|\t]{1,30})/iu

@@ -1,7 +1,7 @@
 // A row whose name has no quantity inherits it from the rows that it lies below: "Trồng trọt" of "Giá trị sản xuất".
 import { SECTOR_NAME } from '../lexicon/sectors.ts';
 import type { Draft } from '../site.ts';
-import { namesQuantity } from './heads.ts';
+import { namesQuantity } from './name-kinds.ts';
 
 /** `fullName` has what it inherited. A group has no figures, and a marked row a number or dash. */
 export type Parent = {

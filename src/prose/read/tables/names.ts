@@ -4,7 +4,7 @@ import { withParts } from '../frame/part-labels.ts';
 import { isCapitals } from '../text/lines.ts';
 import { isUnit } from './cells.ts';
 import type { RowsFrame } from './frames.ts';
-import { fold, isPlaceName, isWhole, kindIn, namesQuantity, unitIn, withoutFrame } from './heads.ts';
+import { kindIn, unitIn, withoutFrame } from './heads.ts';
 import {
   inheritName,
   isAttribute,
@@ -13,6 +13,7 @@ import {
   type Parent,
   type Position,
 } from './inherited-names.ts';
+import { fold, isPlaceName, isWhole, namesQuantity } from './name-kinds.ts';
 import { periodIn } from './periods.ts';
 
 const MARKER =

@@ -1,6 +1,7 @@
 // Columns that stand for places: "An Hòa | Bình Tân | Toàn huyện", "Tỉnh An Sơn | Cả nước".
 import { isProvince } from '../../../kernel/provinces.ts';
-import { type Column, isBareName, isWhole } from './heads.ts';
+import type { Column } from './heads.ts';
+import { isBareName, isWhole } from './name-kinds.ts';
 
 /** Names without their level are places where all columns are. */
 export function placeBareNames(columns: readonly Column[]): Column[] {

@@ -4,7 +4,7 @@ import { readQualifier } from '../lexicon/qualifiers.ts';
 import { type Draft, isResult } from '../site.ts';
 import { isNoFigure } from './cells.ts';
 import type { ColumnFrame } from './frames.ts';
-import { fold } from './heads.ts';
+import { fold } from './name-kinds.ts';
 import { type PeriodMention, periodCode, periodIn } from './periods.ts';
 import type { Row, Table } from './tables.ts';
 

@@ -1,6 +1,6 @@
 // The lines above and below a table that describe it.
 import { cellsOf, type Line } from '../text/lines.ts';
-import { isBareName } from './heads.ts';
+import { isBareName } from './name-kinds.ts';
 
 /** The publication date of a page does not describe its content. */
 const OF_THE_PAGE =

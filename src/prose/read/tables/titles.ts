@@ -2,7 +2,8 @@
 import { OFFICE_LINE } from '../layout/letterhead.ts';
 import { isCapitals } from '../text/lines.ts';
 import { isUnit } from './cells.ts';
-import { isBareName, isPlaceName, kindIn, unitIn } from './heads.ts';
+import { kindIn, unitIn } from './heads.ts';
+import { isBareName, isPlaceName } from './name-kinds.ts';
 import type { PeriodMention } from './periods.ts';
 import { titlePeriod } from './title-period.ts';
 
