@@ -14,6 +14,22 @@ const bundle = (lang: string, area: string) =>
 const baseKey = (key: string) => key.replace(/_(one|other)$/, '');
 const places = (text: string) => [...text.matchAll(/\{\{(\w+)\}\}/g)].map((match) => match[1]).sort();
 
+/** "{{count}} targets", "{{count}} late units". */
+const COUNTED_PLURAL = /\{\{count[^}]*\}\} (?:\w+ )?\w+[^s ]s\b/;
+/** Their count is never 1. */
+const ALWAYS_SEVERAL = new Set([
+  'arePages',
+  'ask_many_papers',
+  'firstOnly',
+  'foundMore',
+  'joinedName',
+  'several',
+  'splitDone',
+  'splitWhy',
+  'spreadWords',
+  'tableOf',
+]);
+
 describe.each(areas)('translations of %s', (area) => {
   const [vi, en] = [bundle('vi', area), bundle('en', area)];
 
@@ -30,6 +46,12 @@ describe.each(areas)('translations of %s', (area) => {
       (key) => key in en && places(vi[key]!).join() !== places(en[key]!).join(),
     );
     expect(differing).toEqual([]);
+  });
+
+  it('have an English singular for each count', () => {
+    const counted = Object.entries(en).filter(([, text]) => COUNTED_PLURAL.test(text));
+    const missing = counted.filter(([key]) => !(`${baseKey(key)}_one` in en) && !ALWAYS_SEVERAL.has(key));
+    expect(missing).toEqual([]);
   });
 });
 

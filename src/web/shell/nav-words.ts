@@ -12,5 +12,6 @@ export const navWords = defineWords('nav', {
     quickMenu: 'Frequent pages',
     more: 'More pages',
     waiting: '{{count}} items to process',
+    waiting_one: '{{count}} item to process',
   },
 });

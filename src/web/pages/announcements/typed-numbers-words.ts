@@ -38,5 +38,6 @@ export const words = defineWords('typedNumbers', {
     correct: 'Change to {{text}}',
     link: 'Link',
     linkAll: 'Link {{count}} numbers',
+    linkAll_one: 'Link {{count}} number',
   },
 });

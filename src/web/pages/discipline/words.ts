@@ -33,6 +33,7 @@ export const words = defineWords('discipline', {
       '{{remiss, number}} of {{total, number}} units have a report that is missing, late or returned; the unit with the most missing reports comes first.',
     noneRemiss: 'All {{total, number}} units reported on time and no report was returned.',
     showAll: 'Show all {{count, number}} units',
+    showAll_one: 'Show {{count, number}} unit',
     someOf: 'The first {{shown, number}} of {{total, number}} units',
   },
 });

@@ -31,6 +31,7 @@ export const duesWords = defineWords('dues', {
     count: 'Preview deadlines for {{period}}',
     counted: '{{added}} new, {{moved}} with a new date, {{unchanged}} unchanged.',
     onDay: '{{day}}: {{count}} figures ({{indicators}} indicators, {{units}} units)',
+    onDay_one: '{{day}}: {{count}} figure ({{indicators}} indicators, {{units}} units)',
     make: 'Create deadlines',
     made: '{{added}} deadlines added, {{moved}} changed',
     nothing: 'No deadlines for {{period}} yet',

@@ -201,6 +201,7 @@ export const words = defineWords('indicators', {
     frequency_once: 'once',
     aggregation: 'Totals from units below',
     promote: 'Confirm {{count}} figures',
+    promote_one: 'Confirm {{count}} figure',
     promoteThis: 'Confirm this figure',
     promoteTo: 'as {{vintage}}',
     promoted: '{{count}} figures are now {{vintage}}; the earlier versions are kept',
@@ -268,6 +269,7 @@ export const words = defineWords('indicators', {
     noChart: 'The chart appears once two periods have figures.',
     values: 'Current figures',
     allPeriods: 'Show all {{count, number}} periods',
+    allPeriods_one: 'Show {{count, number}} period',
     exportValues: 'Download the figures of all units .xlsx',
     exportValuesWhy:
       'Edit the figures in a spreadsheet and import it again under “{{page}}”; figures that somebody changed in the meantime are reported, not overwritten.',

@@ -166,6 +166,7 @@ export const words = defineWords('insights', {
     compareTab: 'Compare units',
     unitTab: 'Scorecard of a unit',
     figuresOf: '{{year}}: {{count}} indicators with figures',
+    figuresOf_one: '{{year}}: {{count}} indicator with figures',
     scorecardOf: '{{unit}}, {{year}}',
     noFigures: 'This unit has no figures for {{year}}',
     noFiguresWhy: 'Choose another year at the top, or enter figures for the unit.',
@@ -315,5 +316,6 @@ export const words = defineWords('insights', {
     owing_one: '{{count}} unit has not reported, not rated yet',
     fromUnits: 'From: {{parts}}',
     showAll: 'Show all {{count}} units',
+    showAll_one: 'Show {{count}} unit',
   },
 });

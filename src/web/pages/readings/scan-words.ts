@@ -49,6 +49,7 @@ export const en = {
   pageOrder: 'Pages are sorted by file name, from {{first}} to {{last}}.',
   onePaper: 'One document',
   manyPapers: '{{count}} documents',
+  manyPapers_one: '{{count}} document',
   joinedName: '{{name}} ({{count}} pages).pdf',
   badPicture: 'The image {{name}} cannot be opened. Remove it or take the photo again.',
 } as const;

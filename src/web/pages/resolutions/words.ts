@@ -267,5 +267,6 @@ export const words = defineWords('resolutions', {
     split: 'Split',
     splitDone: 'Split into {{count}} targets',
     parts: '{{count}} parts',
+    parts_one: '{{count}} part',
   },
 });

@@ -182,6 +182,7 @@ export const words = defineWords('steering', {
     noSlow: 'No project is slow',
     slowest: 'the slowest {{count}}',
     showAll: 'Show {{count}} projects',
+    showAll_one: 'Show {{count}} project',
     critical: '▼ Critical',
     warning: '▲ Warning',
     project: 'Project',

@@ -183,6 +183,7 @@ export const en = {
   lateTasks: 'Overdue tasks',
   allOfUnit: 'All work of the unit',
   worst: 'at most {{count}} days late',
+  worst_one: 'at most {{count}} day late',
   moreLate: '{{units}} more units with {{tasks}} overdue tasks',
   asTimeline: 'Timeline',
   fromTo: 'From – to',

@@ -169,6 +169,7 @@ export const en = {
   parentWhy: 'Leave empty if it is not part of another task',
   parentFind: 'Type a code or a name to find it',
   parentMoves: 'Its {{count}} parts move with it',
+  parentMoves_one: 'Its part moves with it',
   parts: 'Parts',
   noParts: 'No parts yet. Assign parts with their own deadlines, and the progress is calculated from them.',
   byParts: '{{percent}} by the weight of the parts; the unit reports {{said}}',

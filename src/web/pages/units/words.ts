@@ -77,6 +77,7 @@ export const words = defineWords('units', {
   en: {
     fold: 'Collapse {{name}}',
     unfold: 'Show {{count}} units within {{name}}',
+    unfold_one: 'Show {{count}} unit within {{name}}',
     exportValues: 'Download the figures of the unit .xlsx',
     head: 'Head of the unit',
     reporters: 'Reporting persons',
@@ -147,6 +148,7 @@ export const words = defineWords('units', {
       'Units closed by this entry become active again, and comparisons over the years are recalculated. The audit log keeps the entry and the reason.',
     takeBackReason: 'Reason',
     takenBack: 'Entry undone; {{count}} units are active again',
+    takenBack_one: 'Entry undone; {{count}} unit is active again',
     count: '{{count}} units',
     count_one: '{{count}} unit',
   },

@@ -118,6 +118,7 @@ export const words = defineWords('disbursement-entry', {
     seeBelow: 'See the error below',
     whichNumber: '“{{typed}}” and numbers written like it mean',
     notPlaced: '{{count}} copied cells fall outside the editable cells and were not pasted.',
+    notPlaced_one: '{{count}} copied cell falls outside the editable cells and was not pasted.',
     hiddenFaults: 'Lines that are not on this page have errors: {{names}}',
     save: 'Save',
     saveLines: 'Save {{count}} lines',

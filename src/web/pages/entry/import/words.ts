@@ -190,5 +190,6 @@ export const words = defineWords('entryImport', {
     unit: 'Unit',
     writing: 'Saving {{total}} figures…',
     moreBad: '{{shown, number}} of {{count, number}} invalid cells shown',
+    moreBad_one: '{{shown, number}} of {{count, number}} invalid cell shown',
   },
 });

@@ -63,6 +63,7 @@ export const words = defineWords('targetSheet', {
     noPlan: 'none yet',
     ofPart: '{{period}} only',
     parts: '{{count}} parts',
+    parts_one: '{{count}} part',
     steps: 'by milestones',
     unfitForYear: 'a figure of quarters or months, not of a year',
     saving: 'Saving…',
