@@ -6,6 +6,7 @@ import { toHalfWidth } from '../../../kernel/folding.ts';
 import { memoize } from '../../../kernel/memoize.ts';
 import { type Adjustments, findAdjustments, rewordAdjustments } from './adjustments.ts';
 import { findConnectives, turnsAway } from './connectives.ts';
+import { findErrata } from './errata.ts';
 import { restoreDiacritics } from './restore-diacritics.ts';
 import { findReviewedTargets, type ReviewedTarget } from './reviewed-targets.ts';
 import { findGaps } from './spacing.ts';
@@ -99,7 +100,8 @@ export function normalise(source: string): NormalText {
   const turns = connectives
     .filter(({ start, end, text: kept }) => kept === '' && turnsAway(simple.text.slice(start, end)))
     .map(({ end }) => toSource(simple, end));
-  const plain = replaceSpans(simple, connectives);
+  const direct = replaceSpans(simple, connectives);
+  const plain = replaceSpans(direct, findErrata(direct.text));
   const adjustments = findAdjustments(plain.text);
   const reviewed = findReviewedTargets(plain.text);
   const reworded = [

@@ -1,0 +1,61 @@
+import { describe, expect, it } from 'vitest';
+import { readFacts } from '../index.ts';
+
+const letter = (subject: string, reported: string, body: string) => `ỦY BAN NHÂN DÂN
+TỈNH AN SƠN
+Số: 214/UBND-TH
+An Sơn, ngày 08 tháng 12 năm 2031
+V/v ${subject}
+Kính gửi: Thường trực Tỉnh ủy.
+UBND tỉnh đã ban hành Báo cáo số 61/BC-UBND về kết quả kinh tế - xã hội ${reported}, nay có ý kiến như sau:
+${body.replaceAll('|', '\t')}
+Các nội dung khác không thay đổi.`;
+
+const read = (body: string, { subject = 'đính chính số liệu', reported = 'năm 2031' } = {}): string[] =>
+  readFacts(letter(subject, reported, body)).measures.map(({ indicator, value, period, place }) =>
+    [indicator.toLowerCase(), value, period, place].filter(Boolean).join(' '),
+  );
+
+describe('a letter of correction', () => {
+  it.each([
+    '1. Tại khoản 1 mục I đã ghi: “Sản lượng lúa đạt 246.380 tấn”. Nay sửa lại là: “Sản lượng lúa đạt 264.380 tấn”.',
+    '2. Tại khoản 2 mục I, sản lượng lúa đính chính từ 246.380 tấn thành 264.380 tấn.',
+    'Tại dòng thứ 5 từ trên xuống, trang 3 đã ghi: "Sản lượng lúa đạt 246.380 tấn".\nNay đính chính lại như sau: "Sản lượng lúa đạt 264.380 tấn".',
+    '- Nội dung đã ghi: Sản lượng lúa đạt 246.380 tấn.\n- Nội dung đính chính: Sản lượng lúa đạt 264.380 tấn.',
+    'Sửa cụm từ “sản lượng lúa đạt 246.380 tấn” thành “sản lượng lúa đạt 264.380 tấn”.',
+    'Tại điểm a khoản 3 Mục II phần thứ nhất: Đính chính sản lượng lúa từ 246.380 tấn thành 264.380 tấn.',
+    'Tại Phụ lục 1, số thứ tự 7: Sản lượng lúa đã ghi là 246.380 tấn, nay sửa là 264.380 tấn.',
+    'Tại mục 2.1 trang 2 ghi sản lượng lúa 246.380 tấn; số đúng là 264.380 tấn.',
+    'Tại Mục I Báo cáo ghi: “… sản lượng lúa đạt 246.380 tấn …”, nay đính chính thành: “… sản lượng lúa đạt 264.380 tấn …”.',
+    'TT|Chỉ tiêu|Đơn vị|Số đã báo cáo|Số đính chính\n1|Sản lượng lúa|tấn|246.380|264.380',
+  ])('gives only the right figure: %s', (body) => {
+    expect(read(body)).toEqual(['sản lượng lúa 264380 2031']);
+  });
+
+  it('dates it like the report that it corrects', () => {
+    const body = 'Tại trang 2, thu ngân sách đính chính từ 3.210 tỷ đồng thành 3.120 tỷ đồng.';
+    expect(read(body, { reported: '9 tháng năm 2031' })).toEqual(['thu ngân sách 3120 2031-9M']);
+  });
+
+  it('links it to the words of the letter', () => {
+    const text = letter('đính chính', 'năm 2031', 'Sửa “đàn bò 7.640 con” thành “đàn bò 7.460 con”.');
+    expect(readFacts(text).measures.map(({ start, end }) => text.slice(start, end))).toEqual([
+      expect.stringMatching(/^đàn bò 7\.460 con/),
+    ]);
+  });
+});
+
+describe('another letter', () => {
+  const subject = 'cập nhật số liệu';
+
+  it('gives the updated column of a table', () => {
+    const rows =
+      'Chỉ tiêu|ĐVT|Số đã báo cáo tháng 11|Số cập nhật|Chênh lệch\nThu ngân sách|Tỷ đồng|82,4|87,15|+4,75';
+    expect(read(rows, { subject })).toEqual(['thu ngân sách 87.15 2031']);
+  });
+
+  it('keeps a column of what was reported, where none revises it', () => {
+    const rows = 'Chỉ tiêu|ĐVT|Số đã báo cáo\nThu ngân sách|Tỷ đồng|82,4';
+    expect(read(rows, { subject })).toEqual([expect.stringContaining('82.4')]);
+  });
+});
