@@ -84,7 +84,7 @@ export const isBareName = (name: string): boolean => name !== '' && ANY_NAME.tes
 /** Labels between a name and its subject. `withParts` adds a season. */
 const SKIPPED = /^(?:vụ |(?:kết quả )?xếp loại)/iu;
 const SUBJECT =
-  /^(?:(?:về|lĩnh vực|sản xuất|phát triển|xây dựng(?= nông)|tổng|số(?: lượng)?|diện tích(?: gieo trồng| gieo cấy)?) )*([^:()]+?)(?: cả năm)?(?:: diện tích| \(.*)?$/iu;
+  /^(?:(?:về|lĩnh vực|sản xuất|phát triển|xây dựng(?= nông)|tổng|số(?: lượng)?|diện tích(?: gieo trồng| gieo cấy)?) )*([^:()]+?)(?: cả năm| tăng trong (?:kỳ|năm))?(?:: diện tích| \(.*)?$/iu;
 
 const inLowerCase = (words: string): string =>
   /\p{Ll}|^(?:HTX|GRDP|BH..)$/u.test(words)

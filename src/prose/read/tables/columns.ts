@@ -1,7 +1,8 @@
 // Tells apart columns that would otherwise have the same meaning, so that none replaces another.
 import type { Line } from '../text/lines.ts';
 import type { Column } from './heads.ts';
-import { asLaterWords, fold } from './name-kinds.ts';
+import { rateOf } from './level-names.ts';
+import { fold } from './name-kinds.ts';
 
 /**
  * "Huyện | Xã", "Xã | Chỉ tiêu", "Lĩnh vực | Chỉ tiêu": of several columns of names before the figures, one names the
@@ -50,11 +51,11 @@ export function separateMeasures(columns: readonly Column[]): Column[] {
     if (!mixed.has(column)) return column;
     const { part } = column;
     const measure = measureOf(column);
-    const isRate = part !== undefined && /^t[ỷỉ] lệ/u.test(measure) && !/t[ỷỉ] lệ/iu.test(part);
+    const isRate = part !== undefined && /^t[ỷỉ] lệ/u.test(measure);
     return {
       ...column,
       measure,
-      ...(isRate && { part: `Tỷ lệ ${asLaterWords(part)}` }),
+      ...(isRate && { part: rateOf(part) }),
     };
   });
 }

@@ -6,12 +6,15 @@ import type { Relation } from '../../facts.ts';
 import { GROWTHS } from '../grammar/comparison.ts';
 import type { Draft } from '../site.ts';
 import type { Line } from '../text/lines.ts';
+import type { Spanned } from '../text/spans.ts';
 import { fullUnit, isNoFigure } from './cells.ts';
 import { asChange, markLevels, statesChange } from './changes.ts';
 import { comparisonFact, LEAST_INDEX, MOST_INDEX, readComparison, withBaseOfHead } from './comparisons.ts';
+import { findPlanOfRate, findShareOfPlan } from './counts-and-rates.ts';
 import { isSameSubject, type Picked, type RowParts } from './figures.ts';
 import type { ColumnFrame } from './frames.ts';
 import { type Column, countedIn, withoutFrame } from './heads.ts';
+import { isSeason } from './level-names.ts';
 import { asLaterWords, fold, namesQuantity } from './name-kinds.ts';
 import type { RowName } from './names.ts';
 import type { TargetDetails } from './plans.ts';
@@ -32,18 +35,25 @@ const GROWTH = /^(?:tốc độ (?:tăng|phát triển)|(?:mức )?tăng trưở
 export function rowDrafts(parts: RowParts, picked: readonly Picked[]): Draft[] {
   const results = picked.filter(({ kind }) => kind !== 'target');
   const plans = picked.filter(({ kind }) => kind === 'target');
-  const plansOf = results.map((result) =>
-    planOf(
-      result,
-      plans.filter((plan) => isOfOneForm(parts, result, plan)),
-    ),
+  const ofRates = results.map((result) => findPlanOfRate(result, plans));
+  const plansOf = results.map(
+    (result, i) =>
+      ofRates[i] ??
+      planOf(
+        result,
+        plans.filter((plan) => !ofRates.includes(plan) && isOfOneForm(parts, result, plan)),
+      ),
   );
+  const shares = results.map((result, i) => plansOf[i] && findShareOfPlan(result, plansOf[i], results));
   const draftOf = (own: Picked, plan?: Picked): Draft =>
     asChange(valueDraft(parts, own, plan), own.read, plan?.read);
   const drafts = markLevels(
     results.map((result, i) => draftOf(result, plansOf[i])),
     plans.find(({ read }) => read.worded && read.way === -1)?.read,
   );
+  for (const [i, share] of shares.entries())
+    if (share)
+      drafts[i]?.relations.push({ ...comparisonFact('pct_of_plan', share.read), span: spanOf(share) });
   const alone: Draft[] = [];
   for (const one of comparisons(parts)) {
     const owner = ownerOf(one, parts, results);
@@ -55,11 +65,13 @@ export function rowDrafts(parts: RowParts, picked: readonly Picked[]): Draft[] {
     else alone.push(comparisonDraft(parts, one));
   }
   return [
-    ...drafts,
+    ...drafts.filter((_, i) => !shares.includes(results[i])),
     ...plans.filter((plan) => !plansOf.includes(plan)).map((plan) => draftOf(plan)),
     ...alone,
   ];
 }
+
+const spanOf = ({ cell }: Pick<Picked, 'cell'>): Spanned => ({ start: cell.start, end: cell.end });
 
 /** The difference between two rates. */
 const inPoints = (relation: Relation, { unit }: Draft): Relation =>
@@ -147,6 +159,9 @@ function latestResult(
 /** A form of the budget has a column for all revenue, beside that for the locality's share of it. */
 const WHOLE_BUDGET = /^(?:tổng )?thu NSNN\|(?:tổng )?thu/iu;
 
+/** The column "Tổng số hộ" below the title "Hộ nghèo". */
+const OF_HOUSEHOLDS = /^(?:tổng )?số hộ[^|]*\|hộ /iu;
+
 const REVENUE_OF_LEVEL = /^(?:tổng )?thu NS\p{Lu}+$/iu;
 
 function nameOf(subject: string, column: Column, row: RowName): string {
@@ -159,10 +174,18 @@ function nameOf(subject: string, column: Column, row: RowName): string {
   if (isOfTitle && REVENUE_OF_LEVEL.test(part ?? '')) return part ?? subject;
   if (!isPlace && WHOLE_BUDGET.test(`${part}|${subject}`)) return subject;
   if (part === undefined || subject === '' || fold(subject) === fold(part)) return part ?? subject;
+  if (isSeason(part)) return `${subject} ${part}`;
+  // The row "Tổng sản lượng lương thực" in the column "Sản lượng"
+  if (
+    !isPlace &&
+    namesQuantity(part) &&
+    `${fold(subject).replace(/^tổng /u, '')} `.startsWith(`${fold(part)} `)
+  )
+    return subject;
   // The subject of a total is the title, which can repeat the column or only name the survey.
   if (row.isTotal && namesQuantity(part)) {
     if (fold(subject).startsWith(`${fold(part)} `)) return subject;
-    if (/^(?:rà soát|điều tra) /iu.test(subject)) return part;
+    if (/^(?:rà soát|điều tra) /iu.test(subject) || OF_HOUSEHOLDS.test(`${part}|${subject}`)) return part;
   }
   return namesQuantity(part) || isPlace ? `${part}: ${subject}` : `${subject}: ${part}`;
 }
@@ -232,6 +255,11 @@ function asGrowth(
     : null;
 }
 
+/** "Số lượng | ĐVT | Trị giá (đồng)": the unit of the row is that of the column that has none. */
+const isBesideQuantity = ({ unit = '' }: Column, { columns }: Table): boolean =>
+  /đồng$|USD$/u.test(unit) &&
+  columns.some((other) => other.role === 'value' && /^(?:số|khối) lượng$/iu.test(other.head));
+
 /** A plan of "4 km" can stand beside a result of "4.650 m". */
 function unitOfPlan(stated: string | undefined, ofResult: string | undefined): string | undefined {
   const own = stated && fullUnit(stated);
@@ -243,13 +271,19 @@ function valueDraft(parts: RowParts, picked: Picked, plan: Picked | undefined): 
   const { table, subject, name } = parts;
   const { column } = picked;
   const read = asGrowth(parts, picked) ?? picked.read;
-  const ofColumn = column.unit === '%' ? '%' : undefined;
+  const ofColumn = column.unit === '%' || isBesideQuantity(column, table) ? column.unit : undefined;
   // "18/22 vụ" in a row of per cent is a rate, and so is "18/22 (81,8%)" in a row without a unit.
   const ofRow = parts.unit || column.unit || (read.share === undefined ? '' : '%');
-  const isCountedRate = read.total !== undefined && ofRow === '%';
+  const isCountedRate = read.total !== undefined && ofRow === '%' && !column.holdsPlans;
   const ofCell = isCountedRate ? '%' : read.unit;
   const stated =
-    ofCell || ofColumn || parts.unit || column.unit || table.title.unit || impliedUnit(table, name.name);
+    ofCell ||
+    ofColumn ||
+    parts.unit ||
+    column.unit ||
+    table.title.unit ||
+    impliedUnit(table, name.name) ||
+    column.countUnit;
   const unit = stated ? fullUnit(stated) : undefined;
   const place = column.place ?? name.place ?? parts.under ?? table.title.place;
   const relations: Relation[] = [];
@@ -267,7 +301,12 @@ function valueDraft(parts: RowParts, picked: Picked, plan: Picked | undefined): 
   const { min, max, total } = read;
   const value = (isCountedRate ? read.share : undefined) ?? read.value;
   if (growth && value !== undefined) relations.push({ type: 'yoy_pct', value });
-  if (total !== undefined) relations.push(comparisonFact('ratio', read));
+  if (total !== undefined)
+    relations.push(
+      column.holdsPlans
+        ? { type: 'plan_value', value: total, ...(unit && { unit }) }
+        : comparisonFact('ratio', read),
+    );
   const otherPlans = (picked.kind === 'target' ? picked : plan)?.others ?? [];
   for (const one of plan ? [plan, ...otherPlans] : otherPlans) {
     const planUnit = unitOfPlan(one.read.unit || parts.unit, unit);
@@ -275,7 +314,7 @@ function valueDraft(parts: RowParts, picked: Picked, plan: Picked | undefined): 
       ...comparisonFact('plan_value', asGrowth(parts, one) ?? one.read),
       ...(planUnit === undefined ? {} : { unit: planUnit }),
       ...(otherPlans.length > 0 && { basis: withoutFrame(one.column.head) }),
-      span: { start: one.cell.start, end: one.cell.end },
+      span: spanOf(one),
     });
   }
   return {

@@ -1,6 +1,7 @@
 // Walks the rows of an understood table and finds the subject, place and period of each.
 
 import type { Finding } from '../../facts.ts';
+import { completeBareName } from '../frame/bare-names.ts';
 import type { PaperFrame } from '../frame/paper-frame.ts';
 import type { Draft } from '../site.ts';
 import { isFigureCell, isNoFigure } from './cells.ts';
@@ -23,6 +24,7 @@ import {
   tableLeftOut,
 } from './questions.ts';
 import { attachNotes, framesOfRow, withoutPeriodNote, withQualifier } from './row-notes.ts';
+import { withRowPart } from './row-parts.ts';
 import type { Row, Table } from './tables.ts';
 
 /** A longer name is complete by itself. */
@@ -70,7 +72,7 @@ export function tableFacts(table: Table, paper: PaperFrame): { drafts: Draft[]; 
         ? own
         : isWhole(order) || /^tổng \S/iu.test(order)
           ? order
-          : kind === '' && period === null && textIn(row, 'place') === ''
+          : kind === '' && period === null && textIn(row, 'place') === '' && textIn(row, 'part') === ''
             ? ''
             : above;
     if (cell === '' || isFigureCell(cell)) continue;
@@ -103,7 +105,7 @@ export function tableFacts(table: Table, paper: PaperFrame): { drafts: Draft[]; 
       table,
       row,
       name,
-      subject: withQualifier(subject, table, row),
+      subject: withQualifier(withRowPart(subject, textIn(row, 'part')), table, row),
       frames: framesOfRow(table, row, frames),
       types,
       unit,
@@ -184,9 +186,16 @@ function subjectOf(
   const inColumns = table.columns.filter(({ role, part }) => role === 'value' && part !== undefined);
   if (isNamed) {
     if (subject !== undefined && isTotalOf(subject, name)) return subject;
-    const needsMore = !namesQuantity(name) && !inColumns.some(({ part = '' }) => namesQuantity(part));
+    const completed = subject === undefined ? null : completeBareName(name, [subject]);
+    if (completed !== null) return completed;
+    const isInColumns =
+      inColumns.some(({ part = '' }) => namesQuantity(part)) &&
+      !table.columns.some(
+        ({ role, part, kind }) => role === 'value' && part === undefined && kind !== 'target',
+      );
+    const needsMore = !namesQuantity(name) && !isInColumns;
     return needsMore &&
-      (isBelowTotal || name.split(' ').length <= MAX_SHORT_NAME) &&
+      (isBelowTotal || table.title.isSubjectOfAll || name.split(' ').length <= MAX_SHORT_NAME) &&
       subject !== undefined &&
       namesQuantity(subject)
       ? `${subject}: ${name}`

@@ -2,6 +2,7 @@
 // one header in a cell of its own: "Ước tính", "tháng 12", "năm 2024".
 import { isUnit } from './cells.ts';
 import { type Column, columnOf } from './heads.ts';
+import { writeOutCropHeads } from './level-names.ts';
 
 /** `origin`: the first column of the cell. */
 type Cell = { text: string; origin: number };
@@ -42,6 +43,6 @@ function levelsOf(cells: readonly Cell[][], c: number): string[] {
 }
 
 export function columnsFrom(heads: readonly string[][], width: number): Column[] {
-  const cells = withSpans(heads, width);
+  const cells = withSpans(heads.map(writeOutCropHeads), width);
   return Array.from({ length: width }, (_, c) => columnOf(levelsOf(cells, c)));
 }

@@ -14,7 +14,7 @@ export function isNumbering(row: Row): boolean {
   const numbers = texts.flatMap((text) => /^(\d{1,2})(?:=.*)?$/.exec(text)?.[1] ?? []).map(Number);
   return (
     numbers.length >= 2 &&
-    texts.every((text) => /^(?:[A-Z]|\d{1,2}(?:=.*)?)$/.test(text)) &&
+    texts.every((text) => /^(?:[A-Z]|MS|\d{1,2}(?:=.*)?)$/.test(text)) &&
     numbers.every((n, i) => i === 0 || n === numbers[i - 1]! + 1)
   );
 }
@@ -42,8 +42,12 @@ const hasFigures = (row: Row): boolean =>
 const isHeaderLine = (row: Row): boolean =>
   row.cells[0]?.text === '' &&
   filled(row).every(({ text }) => !(holdsFigure(text) || isDay(text)) || PART_OF_PERIOD.test(text));
+/** "Chỉ tiêu | 31/12/2030 | 31/12/2031". */
+const isHeadOfDays = (row: Row): boolean =>
+  row.cells.slice(0, 2).some(({ text }) => HEADS_OF_NAMES.test(text)) &&
+  !row.cells.some(({ text }) => holdsFigure(text));
 export const isData = (row: Row): boolean =>
-  hasFigures(row) && !isNumbering(row) && !isYears(row) && !isHeaderLine(row);
+  hasFigures(row) && !isHeadOfDays(row) && !isNumbering(row) && !isYears(row) && !isHeaderLine(row);
 
 const HEADS_OF_NAMES =
   /^(?:tt|stt|số tt|(?:tên )?(?:chỉ tiêu|nội dung|nhiệm vụ|hạng mục|danh mục|công việc|đơn vị|địa phương)(?: (?:chi|thu|công việc|nhiệm vụ))?|xã, phường|xã)$/iu;

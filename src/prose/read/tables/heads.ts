@@ -3,7 +3,16 @@
 import { isProvince } from '../../../kernel/provinces.ts';
 import type { FactKind, PriceBasis } from '../../facts.ts';
 import { countUnitOf, isUnit } from './cells.ts';
-import { asLaterWords, fold, isPlaceName, isWhole, namesQuantity } from './name-kinds.ts';
+import {
+  asSeason,
+  dividesRow,
+  isRateLevel,
+  isSeason,
+  joinLevels,
+  rateOf,
+  withoutMovement,
+} from './level-names.ts';
+import { fold, isPlaceName, isWhole, namesQuantity } from './name-kinds.ts';
 import { type PeriodMention, periodIn } from './periods.ts';
 
 export type ColumnRole =
@@ -20,6 +29,8 @@ export type ColumnRole =
   | 'group'
   /** The names that are one level below those on their left. */
   | 'indent'
+  /** The season or kind that limits the name of each row. */
+  | 'part'
   | 'value'
   | 'comparison'
   | 'rank'
@@ -59,6 +70,8 @@ export type Column = {
   relative?: { months: 1 | 3; isPrevious: boolean };
   priceBasis?: PriceBasis;
   unit?: string;
+  /** What its header counts; it holds where nothing states a unit. */
+  countUnit?: string;
   /** What the column adds to the name of the row: "Diện tích", "Nữ". */
   part?: string | undefined;
   /** Set where other columns measure the same subject in another way. */
@@ -69,6 +82,8 @@ export type Column = {
   comparison?: Comparison;
   /** The comparison is a change, not a share: "tăng, giảm". */
   isChange?: boolean;
+  /** Its cells are a result and its plan: "1.260/1.200". */
+  holdsPlans?: boolean;
 };
 
 const TASK_ROLES: readonly [RegExp, ColumnRole][] = [
@@ -96,23 +111,32 @@ const TASK_ROLES: readonly [RegExp, ColumnRole][] = [
 const NAME =
   /^(?:(?:tên |các |một số )?(?:chỉ tiêu|nội dung|nhiệm vụ|danh mục|công việc|diễn giải|hạng mục|lĩnh vực|đề án|khu vực|ngành|tiêu chí|loại|nguồn)(?![A-Za-zÀ-ỹ])|tên$)/u;
 const PLACES =
-  /^(?:tên )?(?:các )?(?:xã|phường|thị trấn|huyện|quận|thị xã|thành phố|thôn|ấp|bản|khóm|đơn vị|địa phương|địa bàn|tỉnh)(?:\s*[,/-]\s*(?:xã|phường|thị trấn|thị xã|thành phố|đặc khu|tỉnh|huyện|ấp|bản|khóm|tổ dân phố))*$/u;
+  /^(?:tên )?(?:các )?(?:khu vực ?[,/] ?)?(?:xã|phường|thị trấn|huyện|quận|thị xã|thành phố|thôn|ấp|bản|khóm|đơn vị|địa phương|địa bàn|tỉnh)(?:\s*[,/-]\s*(?:xã|phường|thị trấn|thị xã|thành phố|đặc khu|tỉnh|huyện|ấp|bản|khóm|tổ dân phố))*$/u;
 
 const PLAN =
-  /k(?:ế |\.)hoạch|(?<![A-Za-zÀ-ỹ])khn?(?![A-Za-zÀ-ỹ])|(?:đề|đặt) ra|^cam kết$|^(?:đề xuất|định hướng) (?:năm )?\d{4}$|chỉ tiêu|mục tiêu|nghị quyết|(?<![A-Za-zÀ-ỹ])nq(?![A-Za-zÀ-ỹ])|dự toán|(?<![A-Za-zÀ-ỹ])dt(?![A-Za-zÀ-ỹ])|phấn đấu|(?<![A-Za-zÀ-ỹ])(?<!(?:bàn|chuyển|ngoại) )giao(?![A-Za-zÀ-ỹ]| (?:thông|dịch|lưu))|kịch bản|phương hướng|^đăng ký$|^đến (?:năm )?\d{4}$|^chương trình(?: năm)?$/u;
+  /k(?:ế |\.)hoạch|(?<![A-Za-zÀ-ỹ])khn?(?![A-Za-zÀ-ỹ])|(?:đề|đặt) ra|^cam kết$|^(?:đề xuất|định hướng) (?:năm )?\d{4}$|chỉ tiêu|mục tiêu|nghị quyết|(?<![A-Za-zÀ-ỹ])nq(?![A-Za-zÀ-ỹ])|dự toán|(?<![A-Za-zÀ-ỹ])dt(?![A-Za-zÀ-ỹ]| (?:đã|gieo|trồng|nuôi|lúa|rừng|đất|bị|du lịch|dịch vụ|bq))|phấn đấu|(?<![A-Za-zÀ-ỹ])(?<!(?:bàn|chuyển|ngoại) )giao(?![A-Za-zÀ-ỹ]| (?:thông|dịch|lưu|quân|nhận|đất|rừng|khoán|kết))|kịch bản|phương hướng|^đăng ký$|^đến (?:năm )?\d{4}$|^chương trình(?: năm)?$/u;
 const ESTIMATE =
   /(?<![A-Za-zÀ-ỹ])(?:ước(?![A-Za-zÀ-ỹ])|ưth|uth)|dự kiến|dự báo|sơ bộ|tạm tính|^khả năng(?:$| cả năm| thực hiện| đạt)/u;
 const RESULT =
-  /thực hiện|kết quả|^thực tế$|(?<![A-Za-zÀ-ỹ])th(?![A-Za-zÀ-ỹ])|đạt được|(?<![A-Za-zÀ-ỹ])đã (?:thực hiện|giải ngân|đạt)|(?<![A-Za-zÀ-ỹ])đạt(?![A-Za-zÀ-ỹ]| chuẩn)|quyết toán|đánh giá lại|^qt$|^(?:thực|số) (?:thu|chi)(?![A-Za-zÀ-ỹ]| [A-Za-zÀ-ỹ])|chính thức|giải ngân|số liệu/u;
+  /thực hiện|kết quả|^thực tế$|^(?:tại )?(?:ngày )?3[01]\/|(?<![A-Za-zÀ-ỹ])th(?![A-Za-zÀ-ỹ])|đạt được|(?<![A-Za-zÀ-ỹ])đã (?:thực hiện|giải ngân|đạt)|(?<![A-Za-zÀ-ỹ])đạt(?![A-Za-zÀ-ỹ]| chuẩn)|quyết toán|đánh giá lại|^qt$|^(?:thực|số) (?:thu|chi)(?![A-Za-zÀ-ỹ]| [A-Za-zÀ-ỹ])|chính thức|giải ngân|số liệu/u;
 const PRIOR = /cùng kỳ|năm (?:(?:liền )?trước|liền kề|cũ|ngoái)|(?<![A-Za-zÀ-ỹ])ck(?![A-Za-zÀ-ỹ])|kỳ trước/u;
 const NEXT = /năm (?:sau|tới|đến$|tiếp theo|kế hoạch)|^phương hướng$/u;
 const RELATIVE = /(tháng|quý) (trước|này|báo cáo)/u;
 const RUNNING = /(?:lũy|luỹ) kế|cộng dồn|từ đầu năm/u;
 const COMPARES =
-  /so sánh|so với|(?<![A-Za-zÀ-ỹ])so (?:20\d\d|th |thực hiện|mức|kh|ck|cùng|kế|năm|dự|nq|nghị|chỉ tiêu|mục tiêu)|(?<![A-Za-zÀ-ỹ])(?:tăng|giảm)|tốc độ tăng|tỷ lệ (?:đạt|hoàn thành|th|thực hiện|giải ngân)(?![A-Za-zÀ-ỹ])|giải ngân.* tỷ lệ|bình quân (?:năm )?\(?%|tương đối|tuyệt đối|mức độ (?:đạt|hoàn thành)|(?:%|phần trăm)\s*(?:năm trước|kh|kế hoạch|nq|ck|th|dt|dự toán|cùng kỳ|nghị quyết)|^20\d\d ?\/ ?20\d\d|(?:th(?![A-Za-zÀ-ỹ])|thực hiện|đạt)(?![^/]*(?:tháng|quý|\dt)[^/]{0,4}\/\s*\d)[^/]{0,12}\/\s*(?:kh|kế hoạch|ck|cùng kỳ|dt|dự toán|nq|th|năm|\d{4})|(?<![A-Za-zÀ-ỹ])(?:đạt|hoàn thành)\s*\(?%/u;
+  /so sánh|so với|(?<![A-Za-zÀ-ỹ])so (?:20\d\d|th |thực hiện|mức|kh|ck|cùng|kế|năm|dự|nq|nghị|chỉ tiêu|mục tiêu)|(?<![A-Za-zÀ-ỹ])(?:tăng|giảm)|tốc độ tăng|tỷ lệ (?:đạt|hoàn thành|th|thực hiện|giải ngân)(?![A-Za-zÀ-ỹ])|giải ngân.* tỷ lệ|bình quân (?:năm )?\(?%|tương đối|tuyệt đối|mức độ (?:đạt|hoàn thành)|(?:%|phần trăm)\s*(?:năm trước|kh|kế hoạch|nq|ck|th|dt|dự toán|cùng kỳ|nghị quyết)|^chênh lệch(?: \(.*\))?$|^% (?:hoàn thành|đạt|thực hiện)|^20\d\d ?\/ ?20\d\d|(?:th(?![A-Za-zÀ-ỹ])|thực hiện|đạt)(?![^/]*(?:tháng|quý|\dt)[^/]{0,4}\/\s*\d)[^/]{0,12}\/\s*(?:kh|kế hoạch|ck|cùng kỳ|dt|dự toán|nq|th|năm|\d{4})|(?<![A-Za-zÀ-ỹ])(?:đạt|hoàn thành)\s*\(?%/u;
 const ONLY_SHARE = /^\(?(?:tỷ lệ|tỉ lệ|tl|tiến độ)?\s*\(?%?\)?$/u;
 const CHANGE = /tăng|giảm|\+\s*\/?\s*-/u;
-const UNIT = /\(\s*(?:đvt\s*:\s*|đơn vị(?: tính)?\s*:\s*)?([^()]{1,30})\)|,\s*(%)$/u;
+const UNIT = /\(\s*(?:đvt\s*:\s*|đơn vị(?: tính)?\s*:\s*)?([^()]{1,30})\)|(?:,\s*|(?<=[A-Za-zÀ-ỹ]) )(%)$/u;
+/** "Đơn vị tính: Tiền (triệu đồng); đất (m2)", by the word in lower case. */
+export function listedUnits(text: string): Map<string, string> {
+  const list = /(?:đvt|đơn vị tính)\s*:(.{0,120})/iu.exec(text)?.[1] ?? '';
+  const pairs = [...list.matchAll(/([A-Za-zÀ-ỹ]+) \(([^()]{1,20})\)/gu)].filter(([, , unit = '']) =>
+    isUnit(unit),
+  );
+  return new Map(pairs.length > 1 ? pairs.map(([, word = '', unit = '']) => [fold(word), unit]) : []);
+}
+
 /** The unit of measure in a header or title, in parentheses or after "ĐVT:". */
 export function unitIn(text: string): string | undefined {
   const stated = /(?:đvt|đơn vị(?: tính| tiền)?|đv tính)\s*:\s*((?:1[.,]?000\s+)?[^.;,)(|\t]{1,30})/iu
@@ -120,15 +144,20 @@ export function unitIn(text: string): string | undefined {
     ?.trim();
   // "% tăng so với cùng kỳ"
   if (stated?.startsWith('% ') === true) return '%';
-  if (stated !== undefined && stated !== '') return stated;
+  if (listedUnits(text).size > 0) return undefined;
+  if (stated !== undefined && stated !== '') return countedIn(stated) ?? stated;
   // "(tỷ đồng, giá so sánh 2010)"
   const found = UNIT.exec(text.replace(/[,;] (?:theo )?giá [^()]*(?=\))/u, ''));
   const unit = (found?.[1] ?? found?.[2])?.trim();
   return unit !== undefined && isUnit(unit) ? unit : undefined;
 }
 
-/** "triệu đồng" in a row of its own below the name of the column. */
-const isUnitLevel = (level: string): boolean => !/\d{4}/.test(level) && isUnit(level);
+/** "triệu đồng" in a row of its own below the name of the column. Below "Chia theo địa bàn", "Thôn" is a part. */
+const isUnitLevel = (level: string, at: number, levels: readonly string[]): boolean =>
+  at > 0 &&
+  !/\d{4}/.test(level) &&
+  isUnit(level) &&
+  !(dividesRow(levels[at - 1] ?? '') && countUnitOf(level));
 
 /** "Số học sinh", "Số ca tử vong": the header of a count contains its unit. */
 export function countedIn(head: string): string | undefined {
@@ -145,12 +174,12 @@ export const withoutFrame = (level: string): string =>
       ' ',
     )
     .replace(
-      /(?:(?:tính |từ (?:ngày )?0?1\/0?1 )?đến|(?:tại|chốt)(?= (?:ngày )?3[01]\/)) (?:hết )?(?:ngày )?\d{1,2}\/\d{1,2}(?:\/\d{4})?/giu,
+      /(?:(?:tính |từ (?:ngày )?0?1\/0?1 )?đến|(?:tại|chốt)(?= (?:ngày )?3[01]\/)) (?:hết )?(?:ngày )?\d{1,2}\/\d{1,2}(?:\/\d{4})?|(?:ngày )?3[01]\/\d{1,2}\/\d{4}/giu,
       ' ',
     )
     .replace(/(?:giai đoạn\s*)?(?:19|20)\d\d(?:\s*-\s*(?:19|20)\d\d)?/gu, ' ')
     .replace(
-      /(?<![A-Za-zÀ-ỹ])(?:(?:quý\s+|q\.?)(?:iv|i{1,3}|[1-4])|(?:lũy kế|luỹ kế)?\s*\d{1,2} tháng(?: (?:đầu|cuối) năm)?|tháng \d{1,2}|cả năm|năm học|(?<!(?:đầu|cuối) )năm)(?![A-Za-zÀ-ỹ])/giu,
+      /(?<![A-Za-zÀ-ỹ])(?:(?:quý\s+|q\.?)(?:iv|i{1,3}|[1-4])|(?:lũy kế|luỹ kế)?\s*\d{1,2} tháng(?: (?:đầu|cuối) năm)?|tháng \d{1,2}|cả năm|năm học|(?:trong )?(?<!(?:đầu|cuối) )năm)(?![A-Za-zÀ-ỹ])/giu,
       ' ',
     )
     .replace(/\s+/g, ' ')
@@ -231,7 +260,8 @@ const IN_FULL: Readonly<Record<string, string>> = {
 const inFull = (text: string): string => IN_FULL[text] ?? text;
 
 /** `levels`: the header cells above one column, from the top, without duplicates. */
-export function columnOf(levels: readonly string[]): Column {
+export function columnOf(written: readonly string[]): Column {
+  const levels = withoutMovement(written);
   const head = levels.join(' ');
   const text = inFull(fold(head));
   const column: Column = {
@@ -244,10 +274,7 @@ export function columnOf(levels: readonly string[]): Column {
   const role = TASK_ROLES.find(([pattern]) => pattern.test(text))?.[1];
   if (role !== undefined) return { ...column, role };
   const unit =
-    unitIn(head) ??
-    unitIn(levels.at(-1) ?? '') ??
-    levels.slice(1).find(isUnitLevel) ??
-    countedIn(levels.at(-1) ?? '');
+    unitIn(head) ?? unitIn(levels.at(-1) ?? '') ?? levels.find(isUnitLevel) ?? countedIn(levels.at(-1) ?? '');
   const framed: Column = { ...column, period: periodIn(text), ...(unit === undefined ? {} : { unit }) };
   if (COMPARES.test(text.replace('giá so sánh', '')) || ONLY_SHARE.test(text)) {
     const comparison = compared(text);
@@ -334,15 +361,14 @@ const YEAR_END = /^(?:(?:tính )?đến )?(?:cuối|hết) năm \d{4}$/iu;
 
 function partIn(levels: readonly string[]): string | undefined {
   const parts = levels.flatMap((level, at) => {
-    if (at > 0 && isUnitLevel(level)) return [];
+    if (isUnitLevel(level, at, levels)) return [];
     const rest = withoutFrame(level);
     if (OF_KIND.test(rest) || UP_TO_MONTH.test(level) || YEAR_END.test(level)) return [];
     if (GENERIC.test(rest) || isWhole(rest)) return [];
     return kindIn(inFull(fold(rest))) === undefined || namesQuantity(rest) ? [rest] : [];
   });
-  // "Hộ nghèo" above "Số hộ"
-  const [upper = '', lower = ''] = parts;
-  if (parts.length === 2 && fold(lower) === `số ${fold(upper).split(' ')[0]}`)
-    return `Số ${asLaterWords(upper)}`;
-  return parts.join(' ') || undefined;
+  const part = joinLevels(parts);
+  if (part === undefined) return undefined;
+  if (isSeason(part)) return asSeason(part);
+  return levels.length > 1 && isRateLevel(levels.at(-1) ?? '') ? rateOf(part) : part;
 }

@@ -1,7 +1,7 @@
 // A row whose name has no quantity inherits it from the rows that it lies below: "Trồng trọt" of "Giá trị sản xuất".
 import { SECTOR_NAME } from '../lexicon/sectors.ts';
 import type { Draft } from '../site.ts';
-import { namesQuantity } from './name-kinds.ts';
+import { isWhole, namesQuantity } from './name-kinds.ts';
 
 /** `fullName` has what it inherited. A group has no figures, and a marked row a number or dash. */
 export type Parent = {
@@ -10,6 +10,8 @@ export type Parent = {
   fullName: string;
   unit?: string | undefined;
   isGroup: boolean;
+  /** The unit is its own, and not inherited. */
+  statesUnit: boolean;
   isMarked: boolean;
 };
 
@@ -46,7 +48,11 @@ const isQuantity = ({ name }: Parent): boolean =>
 function findOtherHead(name: string, parent: Parent, unit = ''): string | undefined {
   if (namesQuantity(name) || OWN_WORK.test(name) || name.split(' ').length > LONGEST_PART) return undefined;
   if (!parent.isGroup)
-    return parent.unit === unit && !/^(?:tổng|toàn) /iu.test(parent.name) ? parent.fullName : undefined;
+    return (parent.unit ?? '') === unit && !isWhole(parent.name) && !/^(?:tổng|toàn) /iu.test(parent.name)
+      ? parent.fullName
+      : undefined;
+  // A heading has no unit: "Trẻ em suy dinh dưỡng (%)" is what the rows below it measure.
+  if (parent.statesUnit && parent.unit === unit && !MAIN_PRODUCTS.test(parent.name)) return parent.fullName;
   if (MAIN_PRODUCTS.test(parent.name) && !/đồng|USD|%|ha$|con$/iu.test(unit)) return 'Sản lượng';
   return DEED.test(parent.name) && OBJECT.test(name) ? parent.name : undefined;
 }

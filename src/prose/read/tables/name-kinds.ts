@@ -15,13 +15,20 @@ export const isPlaceName = (text: string): boolean =>
   !SOCIETY.test(text) &&
   /^(?!NTM|VH|ĐBKK)[\p{Lu}\d]/u.test(text.slice(PLACE.exec(text)?.[0].length ?? text.length));
 
+const OFFICE_OF_PLACE = /^(?:UBND|Đảng (?:bộ|ủy|uỷ)) /u;
+/** "UBND xã An Hòa", in a list of communes, stands for that commune. */
+export function withoutOffice(name: string): string {
+  const place = name.replace(OFFICE_OF_PLACE, '');
+  return isPlaceName(place) ? place : name;
+}
+
 const NO_PLACE =
   /^(?:Báo|Kết|Tổng|Bảng|Biểu|Phụ|Kinh|Văn|Nông|Công|Thu|Chi|Số|Danh|Kế|Năm|Quý|Sở|Ban|Phòng|Chỉ|Nội)\s/u;
 /** "An Hòa": a name in capitals without its level, which only its neighbours make a place. */
 export const isBareName = (text: string): boolean =>
   /^\p{Lu}\p{Ll}*(?:[\s-]\p{Lu}\p{Ll}*){1,3}$/u.test(text) && !NO_PLACE.test(text);
 const WHOLE =
-  /^(?:toàn (?:huyện|tỉnh|xã|thành phố|thị xã|quận|phường|địa bàn|ngành|khu vực)|tổng(?: số| cộng| chung| hợp)?|cộng|chung|cả (?:tỉnh|huyện|nước)|bình quân chung|(?:grand |sub-? ?)?totals?)$/iu;
+  /^(?:(?:(?:tổng(?: số| cộng)?|cộng|(?:bình quân |tính )?chung) )?toàn (?:(?:đảng bộ )?(?:huyện|tỉnh|xã|thành phố|thị xã|quận|phường)|đảng bộ|địa bàn|ngành|khu vực)|t\. ?số|tổng(?: số| cộng| chung| hợp)?|cộng|chung|cả (?:tỉnh|huyện|nước)|bình quân chung|(?:grand |sub-? ?)?totals?)$/iu;
 /** A column or row for all the others together. */
 export const isWhole = (text: string): boolean => WHOLE.test(text.trim().replace(/[:.]$/, ''));
 

@@ -13,7 +13,7 @@ import {
   type Parent,
   type Position,
 } from './inherited-names.ts';
-import { fold, isPlaceName, isWhole, namesQuantity } from './name-kinds.ts';
+import { fold, isPlaceName, isWhole, namesQuantity, withoutOffice } from './name-kinds.ts';
 import { periodIn } from './periods.ts';
 
 const MARKER =
@@ -45,6 +45,8 @@ export type RowName = {
   /** The name is only a period: "Tháng 3", "Năm 2024". */
   frame?: RowsFrame;
 };
+/** "Tổng thu (A+B)". */
+const SUM = / ?\(=? ?[A-Z\d.]{1,5}(?: ?\+ ?[A-Z\d.…]{1,5}){1,20}\)$/u;
 const UNIT_AT_END = /\s*\(\s*([^()]{1,30})\)\s*$/u;
 const NOTE_MARK = /\s*(?:\((?:\*+|\d)\)|\*+)(?=\s*$| \()/u;
 
@@ -58,6 +60,9 @@ function withUnitInBrackets(name: string): string {
 }
 
 const USUAL_PART = /^(?:vụ (?:đông|xuân|hè|thu|mùa|chiêm)|đường (?:bộ|sắt|th[uủ][yỷ]|biển))/iu;
+/** Lists of places have a subtotal for each. */
+const AREA = /^khu vực (?:thành thị|nông thôn)$/iu;
+const isNoArea = ({ name }: Parent): boolean => !AREA.test(name);
 const COUNTED = /^(?!nữ$|nam$|ước$|mới$|cũ$)\p{Ll}+$/u;
 const AMONG = /^(?:trong đó|tr?\. ?đó|gồm|bao gồm|chia ra|trong đó gồm)\s*:?\s*(?:[-+]\s)?/iu;
 const LEADS_LIST = /^(?:(?:một số |các )?mặt hàng|(?:chia|phân) theo) /iu;
@@ -101,7 +106,9 @@ export class RowNames {
     if (stated !== null) this.#isAmong = true;
     else if (levelOf(marker) !== null || this.#opensAnew(cell, unitCell)) this.#isAmong = false;
     const own = levelOf(marker) ?? (this.#isAmong ? 9 : null);
-    const raw = withUnitInBrackets(withoutMarker(cell).replace(NOTE_MARK, '').replace(LEADS_PARTS, ''))
+    const raw = withUnitInBrackets(
+      withoutMarker(cell).replace(NOTE_MARK, '').replace(SUM, '').replace(LEADS_PARTS, ''),
+    )
       .replace(AMONG, '')
       .replace(/[:;,]+$/, '')
       .trim();
@@ -150,23 +157,26 @@ export class RowNames {
     // Only right below a group is "Tổng số" no sum of other rows.
     const isSum = isWhole(name) && !(whole?.isGroup && !this.#namesPlaces);
     const completed = isSum ? null : completeBareName(name, labels);
-    const fullName = completed ?? inheritName(name, this.#above, unit);
+    const isTotal = completed === null && isWhole(name);
+    const place = withoutOffice(name);
+    const isPlace = isPlaceName(place) || (this.#namesPlaces && !isTotal && !AREA.test(name));
+    const fullName =
+      completed ?? inheritName(name, isPlace ? this.#above.filter(isNoArea) : this.#above, unit);
     this.#above.push({
       level,
       name: completed ?? name,
       fullName,
       unit,
       isGroup: !hasFigures,
+      statesUnit: unitInName !== undefined || unitCell !== '',
       isMarked: own !== null,
     });
-    const isTotal = completed === null && isWhole(name);
-    const isPlace = isPlaceName(name) || (this.#namesPlaces && !isTotal);
     const frame = frameIn(name);
     return {
       name: withParts(fullName, parts, () => `${marker} ${name}`.trim()),
       position: parent && { parent: parent.fullName, depth: labels.length },
       ...(unit === undefined ? {} : { unit }),
-      ...(isPlace ? { place: name } : {}),
+      ...(isPlace ? { place } : {}),
       ...(frame === undefined ? {} : { frame: { ...this.frame, ...frame } }),
       isTotal,
     };
@@ -174,7 +184,7 @@ export class RowNames {
 
   /** "Năng suất", without a number or dash, lies between the level of its subject and the next. */
   #levelOfUnmarked(name: string, hasFigures: boolean): number | null {
-    const numbered = this.#above.findLast(({ isMarked }) => isMarked);
+    const numbered = this.#above.findLast(({ isMarked }) => isMarked) ?? this.#above[0];
     if (numbered && isSectorOf(numbered.name, name)) return Math.max(numbered.level, 6) + 0.5;
     if (hasFigures ? !isBareName(name) && !isAttribute(name) : !LEADS_LIST.test(name)) return null;
     const last = this.#above.at(-1);

@@ -17,6 +17,8 @@ const CUMULATIVE = /(?<![\d.,/])(1[0-2]|0?[1-9])\s*(?:tháng|th(?=\s|\/|$)|t(?=\
 const MONTH = /(?<![A-Za-zÀ-ỹ])(?:tháng|t)\s*(1[0-2]|0?[1-9])(?!\d|[A-Za-zÀ-ỹ]|[.,]\d)/u;
 const UP_TO =
   /(?:lũy kế|luỹ kế|cộng dồn|đến|hết|tại|chốt)[^\d]{0,24}(?:\d{1,2}\s*[/.-]\s*)?(1[0-2]|0?[1-9])(?=\s*(?:[/.-]\s*(?:19|20)\d\d|$|\s|\)))/u;
+/** A balance is headed by its day alone. */
+const LAST_DAY = /^(?:(?:ước|th|thực hiện|số dư) )*(?:ngày )?3[01]\/(1[0-2]|0?[1-9])\/\d{4}$/u;
 const WHOLE_YEAR = /cả năm|12 tháng/u;
 
 const restOfMonths = (months: number, last: boolean): string => {
@@ -40,6 +42,8 @@ function restOf(text: string): string | undefined {
   }
   const months = CUMULATIVE.exec(text)?.[1];
   if (months !== undefined) return restOfMonths(Number(months), /cuối/u.test(text));
+  const closing = LAST_DAY.exec(text)?.[1];
+  if (closing !== undefined) return restOfMonths(Number(closing), false);
   const until = UP_TO.exec(text)?.[1];
   if (
     until !== undefined &&

@@ -198,9 +198,9 @@ TỔNG SỐ|4.721|4.187|88,7|534`;
   it('keep the upper level of a header whose words name no period', () => {
     const rows = 'STT|Thôn, buôn|Hộ nghèo||Hộ cận nghèo|\nSTT|Thôn, buôn|SL|%|SL|%\n|Toàn xã|297|6,1|352|7,3';
     expect(ofYear('Bảng tổng hợp năm 2031', rows)).toEqual([
-      'Hộ nghèo = 297 2031',
+      'Hộ nghèo = 297 hộ 2031',
       'Hộ nghèo = 6.1 % 2031',
-      'Hộ cận nghèo = 352 2031',
+      'Hộ cận nghèo = 352 hộ 2031',
       'Hộ cận nghèo = 7.3 % 2031',
     ]);
   });

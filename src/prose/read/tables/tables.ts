@@ -5,8 +5,10 @@
 import { cellsOf, type Line } from '../text/lines.ts';
 import type { Spanned } from '../text/spans.ts';
 import { findCaptioned } from './captioned-figures.ts';
-import { holdsFigure, isDay, isNoFigure, type NumberStyle, numberStyle } from './cells.ts';
+import { holdsFigure, type NumberStyle, numberStyle } from './cells.ts';
+import { settleColumns } from './column-contents.ts';
 import { chooseNameColumn, markIndents, separateMeasures } from './columns.ts';
+import { completeColumns } from './completed-columns.ts';
 import { findFlattened } from './flattened-tables.ts';
 import { columnsFrom } from './header-levels.ts';
 import {
@@ -19,13 +21,12 @@ import {
   isSame,
   isTitle,
 } from './header-rows.ts';
-import { type Column, columnOf, isGenericHeader, kindIn } from './heads.ts';
-import { fold, isPlaceName, isWhole } from './name-kinds.ts';
+import type { Column } from './heads.ts';
 import { pipedRows } from './piped-tables.ts';
-import { placeBareNames } from './places.ts';
 import { withoutAuthorities } from './plans.ts';
+import { markRowParts } from './row-parts.ts';
 import { isNote, linesAbove, linesBelow, markedNotes, periodNotes } from './surroundings.ts';
-import { readTitle, type TableTitle } from './titles.ts';
+import { readTitle, type TableTitle, withCorner } from './titles.ts';
 
 export type Row = { cells: Line[]; start: number; end: number };
 export type Table = Spanned & {
@@ -40,8 +41,6 @@ export type Table = Spanned & {
   /** The notes below it, by their marks. */
   marked: ReadonlyMap<string, string>;
 };
-
-const ROWS_TO_JUDGE_BY = 60;
 
 /** A merged row loses its tabs when the table is copied: "I. Kinh tế". The next row is then numbered, and as wide as the last. */
 function isGroupLine(lines: readonly Line[], at: number): boolean {
@@ -113,7 +112,7 @@ function readBlock(rows: readonly Row[], above: readonly string[], below: readon
   );
   if (body.length === 0) return [];
   const width = Math.max(...rows.map(({ cells }) => cells.length));
-  const columns = settle(
+  const columns = settleColumns(
     columnsFrom(
       heads.map(({ cells }) => cells.map(({ text }) => text)),
       width,
@@ -139,13 +138,13 @@ function readBlock(rows: readonly Row[], above: readonly string[], below: readon
     const part = body
       .map((row) => ({ ...row, cells: row.cells.slice(from, to) }))
       .filter((row) => filled(row).length > 0);
-    const own = separateMeasures(
-      withoutAuthorities(markIndents(chooseNameColumn(columns.slice(from, to)), part)),
-    );
+    const named = markRowParts(markIndents(chooseNameColumn(columns.slice(from, to)), part), part);
+    const own = completeColumns(separateMeasures(withoutAuthorities(named)), part, title);
     const kind = kindOf(own, part, isHeadless);
     if (kind === null) return [];
     const nameAt = own.findIndex(({ role }) => role === 'name');
-    return [{ ...span, kind, columns: own, nameAt, rows: part, title, style, marked }];
+    const ownTitle = withCorner(title, own[nameAt]?.head ?? '');
+    return [{ ...span, kind, columns: own, nameAt, rows: part, title: ownTitle, style, marked }];
   });
 }
 
@@ -159,96 +158,6 @@ function withoutSignatures(rows: readonly Row[]): readonly Row[] {
   return from < 0 || rows.slice(from).some((row) => isData(row) && !isSigned(row))
     ? rows
     : rows.slice(0, from);
-}
-
-type Content = { figures: number; words: number };
-
-function contentOf(rows: readonly Row[], c: number): Content {
-  const content = { figures: 0, words: 0 };
-  for (const row of rows.slice(0, ROWS_TO_JUDGE_BY)) {
-    const text = row.cells[c]?.text ?? '';
-    if (isNoFigure(text)) continue;
-    if (holdsFigure(text) || isDay(text)) content.figures++;
-    else content.words++;
-  }
-  return content;
-}
-
-/** "Đơn vị" also heads the names of places. */
-const holdsPlaces = (rows: readonly Row[], c: number): boolean => {
-  const texts = rows.slice(0, ROWS_TO_JUDGE_BY).flatMap(({ cells }) => cells[c]?.text || []);
-  return texts.length > 0 && texts.filter(isPlaceName).length > texts.length / 2;
-};
-
-/** Decides by the cells below what the headers leave open. */
-function settle(columns: readonly Column[], rows: readonly Row[]): Column[] {
-  const content = columns.map((_, c) => contentOf(rows, c));
-  const isWords = (c: number): boolean => content[c]!.words > content[c]!.figures;
-  const settled = columns.map((column, c): Column => {
-    if (column.role === 'other' && content[c]!.figures > 0 && !isWords(c))
-      return column.head === '' && c === 0 ? { ...column, role: 'order' } : asValue(column);
-    // "Chỉ tiêu | Chỉ tiêu NQ | Thực hiện", "Tiêu chí | Nội dung"
-    if (
-      column.role === 'name' &&
-      content[c]!.words === 0 &&
-      content[c]!.figures > 0 &&
-      columns.filter(({ role }) => role === 'name').length > 1
-    )
-      return c === 0
-        ? { ...column, role: 'order' }
-        : { ...columnOf([`Kế hoạch ${column.head}`]), head: column.head, part: undefined };
-    if (column.role === 'value' && isWords(c)) return { ...column, role: 'other' };
-    if (column.role === 'unit' && holdsPlaces(rows, c)) return { ...column, role: 'place' };
-    return column;
-  });
-  // a share is a comparison only where there is something to compare
-  const isCompared = ({ role, kind, period }: Column): boolean =>
-    role === 'value' && (kind !== undefined || period.year !== undefined || period.rest !== undefined);
-  if (!settled.some(isCompared))
-    for (const [c, column] of settled.entries())
-      if (column.role === 'comparison' && column.comparison === 'unsure' && column.isChange !== true)
-        settled[c] = { ...column, role: 'value' };
-  // "Sản phẩm | Tháng 6 | 6 tháng": goods are the product of a task only where somebody is in charge
-  const goods = settled.findIndex(({ role }) => role === 'product');
-  const isOfTask = settled.some(({ role }) => role === 'lead' || role === 'due' || role === 'name');
-  if (goods >= 0 && !isOfTask && isWords(goods)) settled[goods] = { ...settled[goods]!, role: 'name' };
-  if (!settled.some(({ role }, c) => role === 'name' && isWords(c))) {
-    const at = settled.findIndex(({ role }, c) => role === 'other' && isWords(c));
-    const unitAt = settled.findIndex(({ role }, c) => (role === 'unit' || role === 'place') && isWords(c));
-    const nameAt = at < 0 ? unitAt : at;
-    // "Năm | Kế hoạch | Thực hiện": the rows are periods of what the title names
-    const periodAt = settled.findIndex(({ role }) => role === 'period');
-    if (nameAt < 0 && periodAt >= 0) settled[periodAt] = { ...settled[periodAt]!, role: 'name' };
-    if (nameAt >= 0) settled[nameAt] = { ...settled[nameAt]!, role: 'name', namesPlaces: nameAt === unitAt };
-  }
-  for (const c of settled.keys())
-    if (namesAgain(settled, rows, c)) settled[c] = { ...settled[c]!, role: 'name' };
-  const kindAt = settled.findIndex(({ role }, c) => role === 'other' && isWords(c) && isKindColumn(rows, c));
-  if (kindAt >= 0) settled[kindAt] = { ...settled[kindAt]!, role: 'kind' };
-  return placeBareNames(settled);
-}
-
-/** "Thu | Số tiền | Chi | Số tiền": words between figures under the same headers name the figures on their right. */
-function namesAgain(columns: readonly Column[], rows: readonly Row[], c: number): boolean {
-  if (columns[c]!.role !== 'other') return false;
-  const { words, figures } = contentOf(rows, c);
-  if (words <= figures) return false;
-  const heads = (part: readonly Column[]) =>
-    part.filter(({ role }) => role === 'value').map(({ head }) => head);
-  const left = new Set(heads(columns.slice(0, c)));
-  return heads(columns.slice(c + 1)).some((head) => left.has(head));
-}
-
-/** "Kế hoạch", "Thực hiện" by turns, row for row. */
-const isKindColumn = (rows: readonly Row[], c: number): boolean =>
-  rows.slice(0, ROWS_TO_JUDGE_BY).every(({ cells }) => {
-    const text = cells[c]?.text ?? '';
-    return text === '' || (text.length < 40 && kindIn(fold(text)) !== undefined);
-  });
-
-function asValue(column: Column): Column {
-  const isGeneric = isGenericHeader(column.head) || isWhole(column.head);
-  return { ...column, role: 'value', ...(isGeneric ? {} : { part: column.part ?? column.head }) };
 }
 
 /** Figures belong to the nearest names on their left, so a second column of names begins a second table. */

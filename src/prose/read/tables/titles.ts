@@ -2,8 +2,8 @@
 import { OFFICE_LINE } from '../layout/letterhead.ts';
 import { isCapitals } from '../text/lines.ts';
 import { isUnit } from './cells.ts';
-import { kindIn, unitIn } from './heads.ts';
-import { isBareName, isPlaceName } from './name-kinds.ts';
+import { kindIn, listedUnits, unitIn } from './heads.ts';
+import { isBareName, isPlaceName, namesQuantity } from './name-kinds.ts';
 import type { PeriodMention } from './periods.ts';
 import { titlePeriod } from './title-period.ts';
 
@@ -13,6 +13,8 @@ export type TableTitle = {
   period: PeriodMention;
   kind?: ReturnType<typeof kindIn>;
   unit?: string;
+  /** Where it gives one for each kind of column, by the last word of their headers. */
+  units?: ReadonlyMap<string, string>;
   /** The whole table shows rates of growth. */
   isGrowth: boolean;
   /** Its rates have the year before as 100. */
@@ -20,6 +22,8 @@ export type TableTitle = {
   place?: string;
   /** What is measured, where only the title names it: "Thu ngân sách". */
   subject?: string;
+  /** Also of the rows with a long name. */
+  isSubjectOfAll?: boolean;
 };
 
 const GROWTH = /tốc độ (?:tăng|phát triển)|(?<![A-Za-zÀ-ỹ])tăng trưởng|: ?% tăng/iu;
@@ -36,6 +40,8 @@ const ANNEX =
 const PLACE = /^(?:[A-Za-zÀ-ỹ]+ ){1,2}?(?:\p{Lu}[A-Za-zÀ-ỹ]*|\d+)(?: (?:\p{Lu}[A-Za-zÀ-ỹ]*|\d))*/u;
 const NO_SUBJECT =
   /^(?:từ ngày|độc lập|cộng h(?:òa|oà) xã hội|đảng cộng sản|số:? \d+|ngày|hôm nay|cập nhật|đăng|niên độ|kỳ báo cáo|trang (?:chủ|thông tin)|cổng)(?![A-Za-zÀ-ỹ])/iu;
+/** The signer of the report above an annex. */
+const PERSON = /^\S+ Thị \S|^(?:Nguyễn|Phạm|Đặng|Bùi|Đỗ|Huỳnh|Võ|Ngô) \S+ \S/u;
 const OFFICE = /^(?:UBND|HĐND|SỞ|(?:CHI )?CỤC|VĂN PHÒNG|KHO BẠC) /u;
 const NUMBERED = /^(?:biểu|bảng|phụ lục|mẫu)(?:\s+số)?\s*[\dIVX]{0,4}[A-Za-zÀ-ỹ]?(?:\s*[:.–-]\s*|\s+|$)/iu;
 
@@ -76,12 +82,15 @@ function subjectOf(text: string): string | undefined {
       '',
     )
     .replace(/(?:quý\s+[iv1-4]+|(?:\d{1,2} )?tháng(?: \d{1,2})?(?: đầu năm)?)(?=[\s,:/]|$)/giu, ' ')
-    .replace(/(?:trong |đến )?(?:năm|giai đoạn)?\s*(?:19|20)\d\d(?:\s*-\s*(?:19|20)\d\d)?/giu, ' ')
+    .replace(
+      /(?:trong |đến |(?:đến )?cuối (?=năm))?(?:năm|giai đoạn)?\s*(?:19|20)\d\d(?:\s*-\s*(?:19|20)\d\d)?/giu,
+      ' ',
+    )
     .replace(
       /\s+(?:theo|của|tại|phân theo|chia theo|(?<!sản phẩm )trên địa bàn)\s+(?:các |từng )?(?:xã|phường|huyện|thôn|ấp|đơn vị|địa phương|tỉnh).*$/iu,
       '',
     )
-    .replace(/\s+(?:phân|chia) theo \p{Ll}+(?: \p{Ll}+){0,3}\s*:?\s*$/iu, '')
+    .replace(/\s+(?:(?:phân|chia) theo \p{Ll}+(?: \p{Ll}+){0,3}|theo khu vực kinh tế)\s*:?\s*$/iu, '')
     .replace(/\s+(?:của )?(?:các|từng) (?:xã|phường|huyện|thôn|ấp|đơn vị|địa phương)\s*$/iu, '')
     .replace(/\s+/g, ' ')
     .replace(/(?<=đầu tư công)(?: kế hoạch)?(?: theo (?:nguồn(?: vốn)?|chủ đầu tư|dự án))? ?$/iu, '')
@@ -112,6 +121,8 @@ export function readTitle(lines: readonly string[], notes: readonly string[] = [
     isAboveOffice ||= OFFICE_LINE.test(line);
     const unit = unitIn(line) ?? (/^[A-Za-zÀ-ỹ].{0,20}$/u.test(line) && isUnit(line) ? line : undefined);
     if (title.unit === undefined && unit !== undefined && !/,/.test(unit)) title.unit = unit;
+    const units = listedUnits(line);
+    if (units.size > 0) title.units ??= units;
     const kind = kindOf(line);
     if (title.kind === undefined && kind !== undefined) title.kind = kind;
     if (ANNEX.test(line)) continue;
@@ -123,7 +134,7 @@ export function readTitle(lines: readonly string[], notes: readonly string[] = [
     if (
       title.place === undefined &&
       !isAboveOffice &&
-      (isPlaceName(line) || isBareName(line)) &&
+      (isPlaceName(line) || (isBareName(line) && !PERSON.test(line))) &&
       !/\d| (?:ủy|uỷ) /iu.test(line)
     )
       title.place = placeOf(line);
@@ -137,8 +148,15 @@ export function readTitle(lines: readonly string[], notes: readonly string[] = [
       !OFFICE.test(line)
     ) {
       const subject = subjectOf(line);
-      if (subject !== undefined) title.subject = subject;
+      if (subject !== undefined && !isPlaceName(subject)) title.subject = subject;
     }
   }
   return title;
+}
+
+/** The header above the names can state the quantity and unit of all rows: "Tỷ lệ huy động (%)". */
+export function withCorner(title: TableTitle, head: string): TableTitle {
+  const unit = unitIn(head);
+  const subject = unit !== undefined && namesQuantity(head) ? subjectOf(head) : undefined;
+  return subject === undefined ? title : { ...title, unit, subject, isSubjectOfAll: true };
 }

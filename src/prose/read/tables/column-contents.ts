@@ -1,0 +1,127 @@
+// Decides by the cells of a column what its header leaves open.
+import { holdsFigure, isDay, isNoFigure, isUnit, readCell } from './cells.ts';
+import { type Column, columnOf, isGenericHeader, kindIn } from './heads.ts';
+import { isSeason } from './level-names.ts';
+import { fold, isBareName, isPlaceName, isWhole, withoutOffice } from './name-kinds.ts';
+import { placeBareNames } from './places.ts';
+import type { Row } from './tables.ts';
+
+const ROWS_TO_JUDGE_BY = 60;
+
+/** The cells of a column that hold anything. */
+export const cellsIn = (rows: readonly Row[], c: number): string[] =>
+  rows
+    .slice(0, ROWS_TO_JUDGE_BY)
+    .map(({ cells }) => cells[c]?.text ?? '')
+    .filter((text) => !isNoFigure(text));
+
+type Content = { figures: number; words: number };
+
+function contentOf(rows: readonly Row[], c: number): Content {
+  const cells = cellsIn(rows, c);
+  const figures = cells.filter((text) => holdsFigure(text) || isDay(text)).length;
+  return { figures, words: cells.length - figures };
+}
+
+/** "Đơn vị" also heads the names of places. */
+const holdsPlaces = (rows: readonly Row[], c: number): boolean => {
+  const texts = rows.slice(0, ROWS_TO_JUDGE_BY).flatMap(({ cells }) => cells[c]?.text || []);
+  const isPlace = (text: string) =>
+    isPlaceName(withoutOffice(text)) || (isBareName(text) && !isUnit(text) && !isSeason(text));
+  return texts.length > 0 && texts.filter(isPlace).length > texts.length / 2;
+};
+
+const RESULT_OF_PLAN = /^(?:thực hiện|TH|kết quả) ?\/ ?(?:kế hoạch|KH|chỉ tiêu)(?: năm)?(?: \d{4})?$/iu;
+
+/** "Thực hiện/Kế hoạch" above "1.260/1.200", and "Đạt" above "105%" beside it. */
+function withPlans(
+  column: Column,
+  c: number,
+  rows: readonly Row[],
+  columns: readonly Column[],
+): Column | undefined {
+  const { head, group, period } = column;
+  const cells = cellsIn(rows, c);
+  if (RESULT_OF_PLAN.test(head) && cells.every((text) => readCell(text)?.total !== undefined))
+    return { role: 'value', head, group, period, kind: 'actual', holdsPlans: true };
+  const isShare =
+    fold(head) === 'đạt' &&
+    cells.every((text) => text.endsWith('%')) &&
+    columns.slice(0, c).some((other) => other.kind === 'actual' || RESULT_OF_PLAN.test(other.head));
+  return isShare ? { role: 'comparison', head, group, period, comparison: 'plan', unit: '%' } : undefined;
+}
+
+export function settleColumns(columns: readonly Column[], rows: readonly Row[]): Column[] {
+  const content = columns.map((_, c) => contentOf(rows, c));
+  const isWords = (c: number): boolean => content[c]!.words > content[c]!.figures;
+  const settled = columns.map((column, c): Column => {
+    if (column.role === 'other' && content[c]!.figures > 0 && !isWords(c))
+      return column.head === '' && c === 0 ? { ...column, role: 'order' } : asValue(column);
+    // "Chỉ tiêu | Chỉ tiêu NQ | Thực hiện", "Tiêu chí | Nội dung"
+    if (
+      column.role === 'name' &&
+      content[c]!.words === 0 &&
+      content[c]!.figures > 0 &&
+      columns.filter(({ role }) => role === 'name').length > 1
+    )
+      return c === 0
+        ? { ...column, role: 'order' }
+        : { ...columnOf([`Kế hoạch ${column.head}`]), head: column.head, part: undefined };
+    if (column.role === 'value' && isWords(c)) return { ...column, role: 'other' };
+    if (column.role === 'unit' && holdsPlaces(rows, c)) return { ...column, role: 'place' };
+    if (/^(?:khu vực|vùng|)$/iu.test(column.head) && c < 2 && isWords(c) && holdsPlaces(rows, c))
+      return { ...column, role: 'name', namesPlaces: true };
+    return withPlans(column, c, rows, columns) ?? column;
+  });
+  // a share is a comparison only where there is something to compare
+  const isCompared = ({ role, kind, period }: Column): boolean =>
+    role === 'value' && (kind !== undefined || period.year !== undefined || period.rest !== undefined);
+  if (!settled.some(isCompared))
+    for (const [c, column] of settled.entries())
+      if (column.role === 'comparison' && column.comparison === 'unsure' && column.isChange !== true)
+        settled[c] = { ...column, role: 'value' };
+  // "Sản phẩm | Tháng 6 | 6 tháng": goods are the product of a task only where somebody is in charge
+  const goods = settled.findIndex(({ role }) => role === 'product');
+  const isOfTask = settled.some(({ role }) => role === 'lead' || role === 'due' || role === 'name');
+  if (goods >= 0 && !isOfTask && isWords(goods)) settled[goods] = { ...settled[goods]!, role: 'name' };
+  if (!settled.some(({ role }, c) => role === 'name' && isWords(c))) {
+    const at = settled.findIndex(({ role }, c) => role === 'other' && isWords(c));
+    const unitAt = settled.findIndex(({ role }, c) => (role === 'unit' || role === 'place') && isWords(c));
+    // Words behind the figures assess them.
+    const firstValue = settled.findIndex(({ role }) => role === 'value');
+    const isBehind = settled[unitAt]?.role === 'place' && unitAt < firstValue && firstValue < at;
+    const nameAt = at < 0 || isBehind ? unitAt : at;
+    // "Năm | Kế hoạch | Thực hiện": the rows are periods of what the title names
+    const periodAt = settled.findIndex(({ role }) => role === 'period');
+    if (nameAt < 0 && periodAt >= 0) settled[periodAt] = { ...settled[periodAt]!, role: 'name' };
+    if (nameAt >= 0) settled[nameAt] = { ...settled[nameAt]!, role: 'name', namesPlaces: nameAt === unitAt };
+  }
+  for (const c of settled.keys())
+    if (namesAgain(settled, rows, c)) settled[c] = { ...settled[c]!, role: 'name' };
+  const kindAt = settled.findIndex(({ role }, c) => role === 'other' && isWords(c) && isKindColumn(rows, c));
+  if (kindAt >= 0) settled[kindAt] = { ...settled[kindAt]!, role: 'kind' };
+  return placeBareNames(settled);
+}
+
+/** "Thu | Số tiền | Chi | Số tiền": words between figures under the same headers name the figures on their right. */
+function namesAgain(columns: readonly Column[], rows: readonly Row[], c: number): boolean {
+  if (columns[c]!.role !== 'other') return false;
+  const { words, figures } = contentOf(rows, c);
+  if (words <= figures) return false;
+  const heads = (part: readonly Column[]) =>
+    part.filter(({ role }) => role === 'value').map(({ head }) => head);
+  const left = new Set(heads(columns.slice(0, c)));
+  return heads(columns.slice(c + 1)).some((head) => left.has(head));
+}
+
+/** "Kế hoạch", "Thực hiện" by turns, row for row. */
+const isKindColumn = (rows: readonly Row[], c: number): boolean =>
+  rows.slice(0, ROWS_TO_JUDGE_BY).every(({ cells }) => {
+    const text = cells[c]?.text ?? '';
+    return text === '' || (text.length < 40 && kindIn(fold(text)) !== undefined);
+  });
+
+function asValue(column: Column): Column {
+  const isGeneric = isGenericHeader(column.head) || isWhole(column.head);
+  return { ...column, role: 'value', ...(isGeneric ? {} : { part: column.part ?? column.head }) };
+}

@@ -1,0 +1,100 @@
+// What a header leaves to its neighbours and to the title: the whole of "Trong đó", the subject of "Số vụ", a unit.
+import { completeBareName } from '../frame/bare-names.ts';
+import { countUnitOf } from './cells.ts';
+import { cellsIn } from './column-contents.ts';
+import type { Column } from './heads.ts';
+import { asLaterWords, fold, isWhole } from './name-kinds.ts';
+import type { Row } from './tables.ts';
+import type { TableTitle } from './titles.ts';
+
+const isValue = ({ role }: Column): boolean => role === 'value';
+
+const BARE =
+  /^(?:(?:tổng )?số (?:vụ|cuộc|trường hợp|giấy|lượt|lớp|ca|hồ sơ|căn|đối tượng)|kinh phí|xảy ra|khối lượng \S+ \S+)$/iu;
+/** In words. A longer title, or a list, names a field and no single subject. */
+const LONGEST_SUBJECT = 8;
+
+/** `hasTotal`: the rows add up, so they divide the subject of the title and are no subjects themselves. */
+function withSubject(column: Column, { subject }: TableTitle, hasTotal: boolean): Column {
+  const { part } = column;
+  if (part === undefined || subject === undefined) return column;
+  // "Đã kết nạp" below the title "Kết nạp đảng viên"
+  const deed = /^(?:số )?đã (.+)/u.exec(fold(part))?.[1];
+  if (deed && fold(subject).startsWith(`${deed} `)) return { ...column, part: undefined };
+  if (hasTotal && deed === 'hoàn thành') return { ...column, part: subject };
+  if (!hasTotal || /,| và | - /u.test(subject) || subject.split(' ').length > LONGEST_SUBJECT) return column;
+  if (fold(subject).includes(fold(part))) return column;
+  // "Số cơ sở" below the title "Cơ sở lưu trú"
+  if (`số ${fold(subject)}`.startsWith(`${fold(part)} `))
+    return { ...column, part: `Số ${asLaterWords(subject)}` };
+  const counted = fold(part) === 'xảy ra' ? 'Số vụ' : part;
+  const completed = /^số /iu.test(counted) ? completeBareName(counted, [subject]) : null;
+  if (completed !== null) return { ...column, part: completed };
+  return BARE.test(part) ? { ...column, part: `${counted} ${asLaterWords(subject)}` } : column;
+}
+
+const AMONG = /^(?:trong đó|tr\. ?đó|chia ra|gồm):?$/iu;
+
+/** The columns below "Trong đó" are parts of the one before them. */
+function withWhole(column: Column, c: number, columns: readonly Column[]): Column {
+  if (!AMONG.test(column.group) || column.part === undefined) return column;
+  const whole = columns.slice(0, c).findLast(({ group }) => group !== column.group);
+  if (!whole || !isValue(whole) || whole.part === undefined || column.unit !== undefined) return column;
+  return { ...column, part: `${whole.part}: ${column.part}`, ...(whole.unit && { unit: whole.unit }) };
+}
+
+/** Beside "trong năm", "Lũy kế đến 31/12" counts all years. */
+function asTotalSoFar(column: Column, _: number, columns: readonly Column[]): Column {
+  const isOfAllYears =
+    /^l(?:ũy|uỹ) kế (?!.*đầu năm)/iu.test(column.head) &&
+    column.period.rest === '' &&
+    columns.some((other) => isValue(other) && / trong năm/iu.test(` ${other.head}`));
+  return isOfAllYears ? { ...column, part: column.part ? `${column.part} lũy kế` : 'lũy kế' } : column;
+}
+
+const WHOLE_NUMBER = /^\d+$|^\d{1,3}(?:\.\d{3})+$/;
+
+/** Whole numbers below "Học sinh" or "Số vụ" count those. */
+function withCountUnit(column: Column, c: number, rows: readonly Row[], title: TableTitle): Column {
+  if (column.unit !== undefined || title.unit !== undefined) return column;
+  const noun = (column.part ?? title.subject ?? '').replace(
+    /^(?:(?:tổng )?số (?:lượng )?|kết nạp (?:mới )?)/iu,
+    '',
+  );
+  const isNamed = column.part !== undefined || noun !== title.subject;
+  const unit =
+    isNamed && noun !== '' ? countUnitOf(asLaterWords(noun).replace(/^dân số/u, 'người')) : undefined;
+  return unit && cellsIn(rows, c).every((text) => WHOLE_NUMBER.test(text))
+    ? { ...column, countUnit: unit }
+    : column;
+}
+
+/** "Đơn vị tính: Tiền (triệu đồng); đất (m2)". */
+function withListedUnit(column: Column, { units }: TableTitle): Column {
+  const unit = units?.get(fold(column.head).split(' ').at(-1) ?? '');
+  return unit === undefined ? column : { ...column, unit };
+}
+
+const PER_CENT = /^t[ỷỉ] (?:lệ|trọng) (?!.*(?:sinh|tử|chết|tăng|mắc|\/))/iu;
+
+/** Births, deaths and cases of illness are counted per thousand or more. */
+const withRateUnit = (column: Column): Column =>
+  column.unit === undefined && PER_CENT.test(column.part ?? '') ? { ...column, unit: '%' } : column;
+
+export function completeColumns(
+  columns: readonly Column[],
+  rows: readonly Row[],
+  title: TableTitle,
+): Column[] {
+  const change = (
+    step: (column: Column, c: number, all: readonly Column[]) => Column,
+    all: readonly Column[],
+  ) => all.map((column, c) => (isValue(column) ? step(column, c, all) : column));
+  const hasTotal = rows.some(({ cells }) => cells.slice(0, 2).some(({ text }) => isWhole(text)));
+  const named = change(
+    (column) => withSubject(withListedUnit(withRateUnit(column), title), title, hasTotal),
+    columns,
+  );
+  const related = change(asTotalSoFar, change(withWhole, named));
+  return change((column, c) => withCountUnit(column, c, rows, title), related);
+}
