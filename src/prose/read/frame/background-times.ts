@@ -13,7 +13,8 @@ const EVENT =
   /(?:khởi công|khánh thành|ban hành|vào hoạt động|vận hành|áp dụng|hiệu lực|thông xe|cấp phép|tuyển chọn|ký kết)(?: vào| hồi| từ)?(?: đầu| giữa| cuối)? $|(?:[A-Za-zÀ-ỹ]+ ){3}(?<!tính |kể |kế |dồn |chung |đoạn |gian )từ $/u;
 const DISASTER =
   /(?:bão(?: số \d+| \p{Lu}[A-Za-zÀ-ỹ]+)?|lũ(?: lụt| quét)?|mưa (?:lớn|kéo dài)|rét (?:đậm|hại))(?: vào| hồi)?(?: đầu| giữa| cuối)? $/iu;
-const OVERCOME = /^[^\d;:]{0,90}? (?:song|nhưng|nên|đưa) (?:các chỉ tiêu|t[ỷỉ] lệ|sản lượng|kinh tế|GRDP)/u;
+const OVERCOME =
+  /^[^\d;:]{0,90}? (?:(?:song|nhưng|nên|đưa) (?:các chỉ tiêu|t[ỷỉ] lệ|sản lượng|kinh tế|GRDP)|(?:song|nhưng) [^\d;:]{0,120}(?:cả|trong) năm)/u;
 const OBSTACLE =
   /^ ?(?:Mặc dù|Dù|Dẫu|Tuy(?! nhiên| vậy| thế)|Bất chấp|Vượt qua) (?:[^,\d]*, (?=mưa|bão|lũ|hạn|rét|nắng|dịch))?[^,]*$/u;
 const AFTER_FALL = /^ ?Sau (?:khi |một |đợt |cú )[^,]*(?:giảm|sụt|chững|khó khăn|trầm lắng)[^,]*$/u;

@@ -77,7 +77,8 @@ export function seatInFirstLines(text: string): Locality | null {
   return offices.map((office) => seatOf(office.trim())).findLast((seat) => seat !== null) ?? null;
 }
 
-const OF_BRANCH = /^(?:CHI CỤC|BẢO HIỂM|KHO BẠC|CÔNG AN|BAN CHỈ HUY|BAN CHQS|TRUNG TÂM|PHÒNG|HẠT|ĐỘI) /u;
+const OF_BRANCH =
+  /^(?:CHI CỤC|BẢO HIỂM|BHXH|KHO BẠC|KBNN|CÔNG AN|BAN CHỈ HUY|BAN CHQS|TRUNG TÂM|PHÒNG|HẠT|ĐỘI) /u;
 
 /**
  * Below its superior, the local branch of an agency names only the locality or its level: "CHI CỤC THỐNG KÊ BÌNH HÀ",

@@ -182,3 +182,45 @@ test.each([
     ),
   ).toEqual(expected),
 );
+
+test.each([
+  ['a) Hộ nghèo đầu năm: 800 hộ, tỷ lệ 18,6%.', '18.6', '2025'],
+  ['Đầu năm có 93% số hộ đăng ký; kết quả tỷ lệ gia đình văn hóa đạt 85,2%.', '85.2', '2026'],
+])('only the opening figures of "%s" are last year\'s', (text, value, period) => {
+  expect(last(`I. KẾT QUẢ\n${text}`)).toMatchObject({ value, period });
+});
+
+test('a growth that was reported before is no change of the growth', () => {
+  const { relations } = last('Chỉ số sản xuất công nghiệp tăng 12,14% (đã báo cáo tăng 12,85%).') ?? {};
+  expect(relations?.map(({ type }) => type)).toEqual(['yoy_pct', 'other_value']);
+});
+
+test.each([
+  ['Toàn xã tiếp 218 lượt công dân.', 'tiếp lượt công dân'],
+  ['Cuộc bầu cử diễn ra dân chủ, đúng luật, cử tri đi bầu đạt 99,86%.', 'cử tri đi bầu'],
+  ['Người dân hiến đất, góp công cứng hóa 4,5 km đường trục thôn.', 'cứng hóa đường trục thôn'],
+])('"%s" is named "%s"', (text, indicator) => {
+  expect(last(`I. KẾT QUẢ\n${text}`)).toMatchObject({ indicator });
+});
+
+test('what an office announces in a list are results, and no tasks', () => {
+  const { measures, tasks } = readFacts(
+    'THÔNG BÁO\nKết quả năm 2026\nBan Thường trực Ủy ban MTTQ xã trân trọng thông báo tới kỳ họp:\n1. Nhân dân đã hiến 1.850 m2 đất.\n2. Hỗ trợ xây mới 12 nhà.',
+  );
+  expect({ tasks, values: measures.map(({ value }) => value) }).toEqual({
+    tasks: [],
+    values: ['1850', '12'],
+  });
+});
+
+test('a workbook of a local branch is about its locality, and not the province above it', () => {
+  const text =
+    'BHXH TỈNH AN SƠN\t\tCỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM\nBHXH HUYỆN BÌNH HÀ\t\tĐộc lập - Tự do - Hạnh phúc\nKẾT QUẢ NĂM 2026\nTT\tNội dung\tThực hiện\n1\tSố người tham gia BHYT\t93.668';
+  expect(readFacts(text).place).toBe('huyện Bình Hà');
+});
+
+test('the month of a flood does not date the results of the year in an article', () => {
+  const text =
+    'Rừng bù cho ruộng\n26/12/2026 - 14:24\nLũ tháng 10 lấy đi một phần vụ mùa, song lâm nghiệp đã giúp ngành giữ nhịp trong năm 2026.\nSản lượng lương thực có hạt đạt 291.300 tấn.';
+  expect(readFacts(text).measures).toMatchObject([{ period: '2026' }]);
+});

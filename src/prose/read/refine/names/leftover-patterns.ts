@@ -4,6 +4,13 @@
 type Leftover = { cue: RegExp; pattern: RegExp; by?: string };
 
 export const LEFTOVERS: readonly Leftover[] = [
+  // "Bầu cử dân chủ, [đúng luật,] cử tri đi bầu", "[hiến đất, góp công] cứng hóa đường"
+  {
+    cue: /đúng |góp công /u,
+    pattern: /^(?:đúng (?:luật|quy định), |(?:hiến đất, )?góp công (?=(?:cứng|bê tông) h))/iu,
+  },
+  // After "toàn huyện", "tiếp" is taken for a connective.
+  { cue: /^lượt công dân$/u, pattern: /^/u, by: 'tiếp ' },
   // "[Mạng lưới y tế] đạt 14 bác sĩ và 50 giường bệnh trên một vạn dân"
   { cue: /y tế [bg]/u, pattern: /^(?:mạng lưới|hệ thống|ngành) y tế (?=bác s[ĩỹ]|giường bệnh)/iu, by: 'số ' },
   // "GRDP [quý sau] cao hơn quý trước", "công nghiệp [phục hồi] ấn tượng", "du lịch [nổi] lên là trụ cột"

@@ -10,7 +10,7 @@ const AFTER_FIGURE =
 const STOCK = / (?:có|còn|là) $/u;
 const IN_BRACKETS = /(?:\(|trong khi |nghèo )đầu năm(?: \d{4})?(?::| là| có| còn)? $/iu;
 const LATER =
-  /(?<![A-Za-zÀ-ỹ])(?:đến(?! đầu năm)|cuối năm|nay|(?<!năm(?: \d{4})?, )qua rà soát|trong năm|đã (?:thoát|giảm|xóa|kết nạp)(?![^,]* so với)|hiện(?= còn| có)|xuống|phấn đấu)(?![A-Za-zÀ-ỹ])/u;
+  /(?<![A-Za-zÀ-ỹ])(?:đến(?! đầu năm)|cuối năm|nay|(?<!năm(?: \d{4})?, )qua rà soát|trong năm|đã (?:thoát|giảm|xóa|kết nạp)(?![^,]* so với)|hiện(?= còn| có)|xuống|phấn đấu|kết quả)(?![A-Za-zÀ-ỹ])/u;
 
 const HELD =
   '(?:tổng )?(?:đàn|dư nợ|số (?:hộ|đảng viên|hội viên)|t[ỷỉ] lệ hộ)(?: (?!tháng|từ|so|với|nửa|tăng|giảm|giao|quý|đợt)[a-zà-ỹ]+){0,3}';
@@ -21,6 +21,8 @@ const OPENING_LEVEL = new RegExp(
 );
 const CLOSING_LEVEL =
   /^[,;] (?:đến )?(?:cuối (?:năm|kỳ)|nay|hiện(?: nay)?|sau dịch)(?: (?:chỉ|đã|là|có|còn|đạt))* $/u;
+/** "Hộ nghèo đầu năm: 800 hộ[, tỷ lệ] 18,6%". */
+const ITS_RATE = /^(?:,| \(|;) ?(?:chiếm |tương ứng )?t[ỷỉ] lệ(?::| là)? $/u;
 const UNNAMED = /^(?:số )?(?: cuối kỳ)?$/u;
 
 /** "…, [nay có 830 con]" is the same measure at the end of the year. */
@@ -48,7 +50,10 @@ export function dateOpeningStock(drafts: readonly Draft[], { text, sentences }: 
       IN_BRACKETS.test(text.slice(Math.max(start, at - 30), at)) ||
       (AT_START.test(text.slice(start, start + 110)) && !LATER.test(text.slice(start, draft.end)));
     if (!isAtStart) continue;
-    draft.period = String(Number(draft.period) - 1);
-    nameClosingLevel(draft, drafts[i + 1], text);
+    const year = draft.period;
+    draft.period = String(Number(year) - 1);
+    const next = drafts[i + 1];
+    if (next?.period === year && ITS_RATE.test(text.slice(draft.end, next.at))) next.period = draft.period;
+    nameClosingLevel(draft, next, text);
   }
 }
