@@ -44,7 +44,21 @@ const isPlanOfFall = ({ name, change, relations }: YearResult, { type, value }: 
   /^(?:tổng |số )*hộ (?:cận )?nghèo/iu.test(name) &&
   relations.some((one) => one.type === 'yoy_abs' && Number(one.value) < 0);
 
-const CHECKS = [isPlanOfFall, isCountBesideMoney, isOfGrownAmount, isPointsOfMultiple, contradictsShare];
+/** "Giảm 1,7% so với cuối năm trước (5,9%)": last year's rate would pass for last year's fall. */
+const isLevelBesideFall = ({ change, unit, value }: YearResult, before: Relation): boolean =>
+  before.type === 'prior_value' &&
+  change === 'by' &&
+  unit === '%' &&
+  Number(before.value) > 2 * Number(value);
+
+const CHECKS = [
+  isLevelBesideFall,
+  isPlanOfFall,
+  isCountBesideMoney,
+  isOfGrownAmount,
+  isPointsOfMultiple,
+  contradictsShare,
+];
 
 export const withoutMisplacedComparisons = (result: YearResult): YearResult => ({
   ...result,

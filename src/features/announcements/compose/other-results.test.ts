@@ -345,3 +345,25 @@ test('a name keeps the level that pays', () => {
   expect(withoutOwnPlace('Đầu tư từ ngân sách của tỉnh')).toBe('Đầu tư từ ngân sách của tỉnh');
   expect(withoutOwnPlace('Thu ngân sách trên toàn tỉnh')).toBe('Thu ngân sách');
 });
+
+test.each([
+  ['5.9', 0],
+  ['1.5', 1],
+])("beside a fall of 1,7%%, last year's %s%% leaves %i comparisons", (value, kept) => {
+  const fall = result('Tỷ lệ hộ nghèo', '1.7', '%', 1, {
+    change: 'by',
+    ...compared({ type: 'prior_value', value }),
+  });
+  expect(withoutMisplacedComparisons(fall).relations).toHaveLength(kept);
+});
+
+test('a minor budget line gives way where many short tables list results', () => {
+  const row = (name: string, i: number) => {
+    const one = money(name, String(101 + i), 1 + (i % 9), { isOnlyInTables: true });
+    return { ...one, source: { ...one.source, text: `${name}\t${one.value}` } };
+  };
+  const line = row('Thu tiền thuê đất', 0);
+  const others = Array.from({ length: 26 }, (_, i) => row(`Doanh thu ngành ${'x'.repeat(i + 1)}`, i + 1));
+  expect(composed(line)).toEqual(['101']);
+  expect(composed(line, ...others)).not.toContain('101');
+});

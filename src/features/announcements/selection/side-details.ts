@@ -54,12 +54,14 @@ const classify = ({ name, relations }: YearResult): AnnexRow | null => {
   return isPlanned || PRODUCE.test(name) ? 'filler' : 'detail';
 };
 
-/** The rows that only a long table lists. A draft takes no `detail`, and a `filler` while it has room. */
+/** The rows that only a long table lists, or one of many short ones. A draft takes no `detail`, and a `filler` while it has room. */
 export const listAnnexRows = (results: readonly YearResult[]): Map<YearResult, AnnexRow> => {
   const longReports = listLongReports(results);
+  const rows = results.filter(({ isOnlyInTables, targetId }) => isOnlyInTables && targetId === null);
   return new Map(
-    results.flatMap((row) => {
-      const kind = row.isOnlyInTables && longReports.has(row.source.documentId) && classify(row);
+    rows.flatMap((row) => {
+      const isOneOfMany = rows.length > MOST_IN_SUMMARY || longReports.has(row.source.documentId);
+      const kind = isOneOfMany && classify(row);
       return kind ? [[row, kind] as const] : [];
     }),
   );
