@@ -15,7 +15,7 @@ const LISTS_FIGURES =
   /^(?:Các (?:chỉ tiêu|mục tiêu|kết quả|số liệu|khoản|nguồn|sản phẩm|mặt hàng|loại|khu vực|lĩnh vực|mốc)|Thành (?:lập|tựu|tích)|Thị trường|Báo cáo|Ban hành|Hội nghị|Bảo hiểm y tế$|Thuế$|Trường (?:học|đạt|chuẩn))| (?:đã|đạt|có|đề ra|đặt|phấn đấu)(?: |$)/u;
 /** "UBND huyện báo cáo như sau:": a body that speaks is given nothing. */
 const SPEAKS =
-  / (?:(?:báo cáo|thông báo|thông tin|công bố|tổng hợp).* như sau|cho (?:biết|hay)|báo cáo|thông báo)$| (?:trân trọng|kính|xin) (?:thông báo|thông tin|báo cáo|trả lời|giải trình)|^(?:UBND|[ỦU][yỷ] ban).* (?:thông báo|thông tin|công khai|công bố|ghi nhận|đánh giá|báo cáo) (?:để|đến|tới|kết quả|số liệu|tình hình)/u;
+  / (?:(?:báo cáo|thông báo|thông tin|công bố|tổng hợp).* như sau|cho (?:biết|hay)|báo cáo|thông báo)$| (?:trân trọng|kính|xin) (?:thông báo|thông tin|báo cáo|trả lời|giải trình)(?!.*(?:thực hiện|đề nghị|yêu cầu))|^(?:UBND|[ỦU][yỷ] ban).* (?:thông báo|thông tin|công khai|công bố|ghi nhận|đánh giá|báo cáo) (?:để|đến|tới|kết quả|số liệu|tình hình)/u;
 
 /** A sentence about a body, and not its name. */
 const JUDGES =

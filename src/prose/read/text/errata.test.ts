@@ -27,6 +27,11 @@ describe('a letter of correction', () => {
     'Tại Phụ lục 1, số thứ tự 7: Sản lượng lúa đã ghi là 246.380 tấn, nay sửa là 264.380 tấn.',
     'Tại mục 2.1 trang 2 ghi sản lượng lúa 246.380 tấn; số đúng là 264.380 tấn.',
     'Tại Mục I Báo cáo ghi: “… sản lượng lúa đạt 246.380 tấn …”, nay đính chính thành: “… sản lượng lúa đạt 264.380 tấn …”.',
+    'Tại trang 3 ghi nhầm sản lượng lúa đạt 246.380 tấn.\nSố đúng: 264.380 tấn.',
+    'Tại mục I, sản lượng lúa đã ghi “246.380 tấn”, nay sửa thành “264.380 tấn”.',
+    'Tại mục I đã ghi: “Sản lượng lúa đạt 246.380 tấn”. Nay sửa lại là: “264.380 tấn”.',
+    'TT|Nội dung đã báo cáo|ĐVT|Số cũ|Số đúng\n1|Sản lượng lúa|tấn|246.380|264.380',
+    'TT|Vị trí|Nội dung đã ghi|Nội dung đính chính\n1|Trang 2|Sản lượng lúa đạt 246.380 tấn|Sản lượng lúa đạt 264.380 tấn',
     'TT|Chỉ tiêu|Đơn vị|Số đã báo cáo|Số đính chính\n1|Sản lượng lúa|tấn|246.380|264.380',
   ])('gives only the right figure: %s', (body) => {
     expect(read(body)).toEqual(['sản lượng lúa 264380 2031']);
@@ -35,6 +40,20 @@ describe('a letter of correction', () => {
   it('dates it like the report that it corrects', () => {
     const body = 'Tại trang 2, thu ngân sách đính chính từ 3.210 tỷ đồng thành 3.120 tỷ đồng.';
     expect(read(body, { reported: '9 tháng năm 2031' })).toEqual(['thu ngân sách 3120 2031-9M']);
+  });
+
+  it('keeps a change that corrects nothing', () => {
+    const text = letter('đính chính', 'năm 2031', 'Toàn tỉnh đã sắp xếp từ 120 xã thành 48 xã.');
+    expect(readFacts(text).measures).toMatchObject([{ value: '48', relations: [{ value: '120' }] }]);
+  });
+
+  it('keeps a corrected plan a plan', () => {
+    const text = letter(
+      'đính chính',
+      'năm 2031',
+      'Chỉ tiêu|ĐVT|Dự toán đã ghi|Đính chính\nThu ngân sách|tỷ đồng|820|835',
+    );
+    expect(readFacts(text).measures).toMatchObject([{ value: '835', kind: 'target' }]);
   });
 
   it('links it to the words of the letter', () => {
@@ -53,6 +72,17 @@ describe('another letter', () => {
       'Chỉ tiêu|ĐVT|Số đã báo cáo tháng 11|Số cập nhật|Chênh lệch\nThu ngân sách|Tỷ đồng|82,4|87,15|+4,75';
     expect(read(rows, { subject })).toEqual(['thu ngân sách 87.15 2031']);
   });
+
+  it.each(['', 'Không đổi'])('keeps a reported figure whose update is "%s"', (update) => {
+    const rows = `Chỉ tiêu|ĐVT|Số đã báo cáo|Số cập nhật\nThu ngân sách|tỷ đồng|82,4|87,1\nChi ngân sách|tỷ đồng|75,2|${update}`;
+    expect(read(rows, { subject })).toEqual(['thu ngân sách 87.1 2031', 'chi ngân sách 75.2 2031']);
+  });
+
+  it.each(['Số đã báo cáo 6 tháng|Số cập nhật 9 tháng', 'Ước đã báo cáo năm 2030|Chính thức năm 2031'])(
+    'keeps both periods of "%s"',
+    (heads) =>
+      expect(read(`Chỉ tiêu|ĐVT|${heads}\nThu ngân sách|tỷ đồng|42,4|67,1`, { subject })).toHaveLength(2),
+  );
 
   it('keeps a column of what was reported, where none revises it', () => {
     const rows = 'Chỉ tiêu|ĐVT|Số đã báo cáo\nThu ngân sách|Tỷ đồng|82,4';
