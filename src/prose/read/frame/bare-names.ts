@@ -25,7 +25,7 @@ function opensWith(words: string): Accepts {
 /** "Doanh nghiệp và hợp tác xã" does not tell which of them a row counts. */
 const oneOf = (words: string): Accepts => opensWith(`(?:${words})(?!.*(?:,| và | - ))`);
 
-function isGrown(subject: string): boolean {
+export function isGrown(subject: string): boolean {
   const tokens = tokenise(subject);
   const isProduct =
     matchPhrase(PRODUCTS, tokens, 0) || (tokens.length === 1 && matchPhrase(MEASURED_GOODS, tokens, 0));

@@ -50,15 +50,17 @@ const OR_MORE = /\s+trở lên$/iu;
 /** A mark of a note behind the figure: "45*", "45 (1)", "45²". */
 const NOTE_MARK = /(?<=[\d%])\s*(?:\*{1,3}|[¹²³⁰-⁹]{1,2}|\((?:\d|\*+|[a-d])\)|\[\d{1,2}\])$/u;
 
-/** "141 lao động (67 nữ)", "36 (60%)", "4,2% (năm trước: 5%)": a remark, unlike "900 (tấn)" or "45 (ước)". */
-const REMARK = /(?<=^[^()]*\d[^()]*?)\s*\((?=[^()]*[A-Za-zÀ-ỹ%])(?=[^()]*\d)[^()]*\)$/u;
+/** "141 lao động (67 nữ)", "4,2% (năm trước: 5%)": a remark, unlike "900 (tấn)" or "45 (ước)". */
+const REMARK = /(?<=^[^()]*\d[^()]*?)\s*\((?=[^()]*[A-Za-zÀ-ỹ])(?=[^()]*\d)[^()]*\)$/u;
 
 const PAIR = String.raw`(?<pair>\d[\d.]*/\d[\d.]*(?: [A-Za-zÀ-ỹ ]+)?)`;
 const SHARE = String.raw`(?<share>\d[\d,.]*) ?%`;
-/** "91/125 (72,8%)", "72,8% (91/125)". */
-const PAIR_WITH_SHARE = [`^${PAIR} ?\\(${SHARE}\\)$`, `^${SHARE} ?\\(${PAIR}\\)$`].map(
-  (one) => new RegExp(one, 'u'),
-);
+/** "91/125 (72,8%)", "72,8% (91/125)", "91 (72,8%)". */
+const PAIR_WITH_SHARE = [
+  `^${PAIR} ?\\(${SHARE}\\)$`,
+  `^${SHARE} ?\\(${PAIR}\\)$`,
+  `^(?<pair>\\d[\\d.]*) ?\\(${SHARE}\\)$`,
+].map((one) => new RegExp(one, 'u'));
 
 /** "Còn 0,42%", "96,9% dân số", "134 đảng viên, đạt 111,7%": a result written as in a sentence. */
 const WORDS_AROUND =

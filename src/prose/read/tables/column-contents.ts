@@ -1,6 +1,8 @@
 // Decides by the cells of a column what its header leaves open.
+import { isGrown } from '../frame/bare-names.ts';
+import { SECTOR_NAME } from '../lexicon/sectors.ts';
 import { holdsFigure, isDay, isNoFigure, isUnit, readCell } from './cells.ts';
-import { type Column, columnOf, isGenericHeader, kindIn } from './heads.ts';
+import { type Column, columnOf, isGenericHeader, kindIn, withoutFrame } from './heads.ts';
 import { isSeason } from './level-names.ts';
 import { fold, isBareName, isPlaceName, isWhole, withoutOffice } from './name-kinds.ts';
 import { placeBareNames } from './places.ts';
@@ -23,13 +25,20 @@ function contentOf(rows: readonly Row[], c: number): Content {
   return { figures, words: cells.length - figures };
 }
 
+const SECTOR = new RegExp(`^(?:${SECTOR_NAME}|thương mại|xây dựng)$`, 'iu');
+
+/** Some offices capitalise every word: "Cà Phê". */
+const isSubject = (text: string): boolean => isSeason(text) || SECTOR.test(text) || isGrown(fold(text));
+
 /** "Đơn vị" also heads the names of places. */
 const holdsPlaces = (rows: readonly Row[], c: number): boolean => {
   const texts = rows.slice(0, ROWS_TO_JUDGE_BY).flatMap(({ cells }) => cells[c]?.text || []);
   const isPlace = (text: string) =>
-    isPlaceName(withoutOffice(text)) || (isBareName(text) && !isUnit(text) && !isSeason(text));
+    isPlaceName(withoutOffice(text)) || (isBareName(text) && !isUnit(text) && !isSubject(text));
   return texts.length > 0 && texts.filter(isPlace).length > texts.length / 2;
 };
+
+const isPeriod = (text: string): boolean => isWhole(text) || withoutFrame(text.replace(/\(.*\)/, '')) === '';
 
 const RESULT_OF_PLAN = /^(?:thực hiện|TH|kết quả) ?\/ ?(?:kế hoạch|KH|chỉ tiêu)(?: năm)?(?: \d{4})?$/iu;
 
@@ -54,6 +63,7 @@ function withPlans(
 export function settleColumns(columns: readonly Column[], rows: readonly Row[]): Column[] {
   const content = columns.map((_, c) => contentOf(rows, c));
   const isWords = (c: number): boolean => content[c]!.words > content[c]!.figures;
+  const hasUnits = columns.some(({ role }) => role === 'unit');
   const settled = columns.map((column, c): Column => {
     if (column.role === 'other' && content[c]!.figures > 0 && !isWords(c))
       return column.head === '' && c === 0 ? { ...column, role: 'order' } : asValue(column);
@@ -67,6 +77,10 @@ export function settleColumns(columns: readonly Column[], rows: readonly Row[]):
       return c === 0
         ? { ...column, role: 'order' }
         : { ...columnOf([`Kế hoạch ${column.head}`]), head: column.head, part: undefined };
+    if (/^thời (?:gian|điểm)$/iu.test(column.head) && c < 2 && cellsIn(rows, c).every(isPeriod))
+      return { ...column, role: 'period' };
+    if (column.role === 'other' && c > 1 && !hasUnits && isWords(c) && cellsIn(rows, c).every(isUnit))
+      return { ...column, role: 'unit' };
     if (column.role === 'value' && isWords(c)) return { ...column, role: 'other' };
     if (column.role === 'unit' && holdsPlaces(rows, c)) return { ...column, role: 'place' };
     if (/^(?:khu vực|vùng|)$/iu.test(column.head) && c < 2 && isWords(c) && holdsPlaces(rows, c))

@@ -45,8 +45,8 @@ export function typesOfComparisons(table: Table): Map<number, Compares> {
 const areIndices = ({ isChange }: Column, values: number[]): boolean =>
   !isChange && Math.min(...values) > 0 && median(values) > LEAST_INDEX;
 
-/** "So với 2030: -5, +3, 0" beside numbers of cases. Growth rates have decimals, or a "%" in their header. */
-const areCountedChanges = ({ unit }: Column, values: number[]): boolean =>
+/** "So với 2030: -5, +3, 0" can be cases as well as per cent. */
+const mayBeCounted = ({ unit }: Column, values: number[]): boolean =>
   unit !== '%' && values.length > 2 && values.every(Number.isInteger) && values.some((one) => one < 0);
 
 function typeOf(column: Column, values: number[]): RelationType | null {
@@ -67,7 +67,8 @@ function typeOf(column: Column, values: number[]): RelationType | null {
     case 'year_end':
       return isDifference ? null : 'year_end_pct';
     case 'prior': {
-      if (isAmount || areCountedChanges(column, values)) return 'yoy_abs';
+      if (isAmount) return 'yoy_abs';
+      if (mayBeCounted(column, values)) return null;
       // "TH/CK: 104,2" is an index, "tăng: 4,2" a growth; one high growth among low ones is none
       const least = column.isChange === true ? Math.min(...values) : median(values);
       return least > LEAST_INDEX && (column.isChange !== true || values.length > 2)

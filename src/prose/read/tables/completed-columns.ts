@@ -14,10 +14,15 @@ const BARE =
 /** In words. A longer title, or a list, names a field and no single subject. */
 const LONGEST_SUBJECT = 8;
 
-/** `hasTotal`: the rows add up, so they divide the subject of the title and are no subjects themselves. */
+/** Rows with a total divide the subject of the title, and are no subjects themselves. */
+export const addUp = (rows: readonly Row[]): boolean =>
+  rows.some(({ cells }) => cells.slice(0, 2).some(({ text }) => isWhole(text)));
+
 function withSubject(column: Column, { subject }: TableTitle, hasTotal: boolean): Column {
   const { part } = column;
   if (part === undefined || subject === undefined) return column;
+  const trade = /^kim ngạch ((?:xuất|nhập) khẩu)$/iu.exec(subject)?.[1]?.toLowerCase();
+  if (trade && /^(?:trị giá|lượng)$/iu.test(part)) return { ...column, part: `${part} ${trade}` };
   // "Đã kết nạp" below the title "Kết nạp đảng viên"
   const deed = /^(?:số )?đã (.+)/u.exec(fold(part))?.[1];
   if (deed && fold(subject).startsWith(`${deed} `)) return { ...column, part: undefined };
@@ -27,9 +32,11 @@ function withSubject(column: Column, { subject }: TableTitle, hasTotal: boolean)
   // "Số cơ sở" below the title "Cơ sở lưu trú"
   if (`số ${fold(subject)}`.startsWith(`${fold(part)} `))
     return { ...column, part: `Số ${asLaterWords(subject)}` };
-  const counted = fold(part) === 'xảy ra' ? 'Số vụ' : part;
-  const completed = /^số /iu.test(counted) ? completeBareName(counted, [subject]) : null;
-  if (completed !== null) return { ...column, part: completed };
+  if (/^số thu$/iu.test(part) && /^thu /iu.test(subject)) return { ...column, part: undefined };
+  const [, counted = '', season = ''] =
+    /^(.+?)( vụ \D+)?$/u.exec(fold(part) === 'xảy ra' ? 'Số vụ' : part) ?? [];
+  const completed = completeBareName(counted, [subject]);
+  if (completed !== null) return { ...column, part: completed + season };
   return BARE.test(part) ? { ...column, part: `${counted} ${asLaterWords(subject)}` } : column;
 }
 
@@ -40,6 +47,9 @@ function withWhole(column: Column, c: number, columns: readonly Column[]): Colum
   if (!AMONG.test(column.group) || column.part === undefined) return column;
   const whole = columns.slice(0, c).findLast(({ group }) => group !== column.group);
   if (!whole || !isValue(whole) || whole.part === undefined || column.unit !== undefined) return column;
+  // "Số trường | Số học sinh | Trong đó: Trường đạt chuẩn"
+  const counted = `số ${fold(column.part).split(' ')[0]}`;
+  if (columns.some((other) => other !== whole && fold(other.part ?? '') === counted)) return column;
   return { ...column, part: `${whole.part}: ${column.part}`, ...(whole.unit && { unit: whole.unit }) };
 }
 
@@ -48,7 +58,9 @@ function asTotalSoFar(column: Column, _: number, columns: readonly Column[]): Co
   const isOfAllYears =
     /^l(?:ũy|uỹ) kế (?!.*đầu năm)/iu.test(column.head) &&
     column.period.rest === '' &&
-    columns.some((other) => isValue(other) && / trong năm/iu.test(` ${other.head}`));
+    columns.some(
+      (other) => isValue(other) && other.kind !== 'target' && / trong năm/iu.test(` ${other.head}`),
+    );
   return isOfAllYears ? { ...column, part: column.part ? `${column.part} lũy kế` : 'lũy kế' } : column;
 }
 
@@ -75,7 +87,7 @@ function withListedUnit(column: Column, { units }: TableTitle): Column {
   return unit === undefined ? column : { ...column, unit };
 }
 
-const PER_CENT = /^t[ỷỉ] (?:lệ|trọng) (?!.*(?:sinh|tử|chết|tăng|mắc|\/))/iu;
+const PER_CENT = /^t[ỷỉ] (?:lệ|trọng) (?!.*(?:sinh|tử|chết|tăng|mắc|\/|giới tính|vạn dân|0 dân))/iu;
 
 /** Births, deaths and cases of illness are counted per thousand or more. */
 const withRateUnit = (column: Column): Column =>
@@ -90,7 +102,7 @@ export function completeColumns(
     step: (column: Column, c: number, all: readonly Column[]) => Column,
     all: readonly Column[],
   ) => all.map((column, c) => (isValue(column) ? step(column, c, all) : column));
-  const hasTotal = rows.some(({ cells }) => cells.slice(0, 2).some(({ text }) => isWhole(text)));
+  const hasTotal = addUp(rows);
   const named = change(
     (column) => withSubject(withListedUnit(withRateUnit(column), title), title, hasTotal),
     columns,

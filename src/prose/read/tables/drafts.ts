@@ -255,9 +255,15 @@ function asGrowth(
     : null;
 }
 
+const MONEY = /đồng$|USD$/iu;
+
 /** "Số lượng | ĐVT | Trị giá (đồng)": the unit of the row is that of the column that has none. */
-const isBesideQuantity = ({ unit = '' }: Column, { columns }: Table): boolean =>
-  /đồng$|USD$/u.test(unit) &&
+const isBesideQuantity = (
+  { unit = '' }: Column,
+  { table: { columns }, unit: ofRow = '' }: RowParts,
+): boolean =>
+  MONEY.test(unit) &&
+  !MONEY.test(ofRow) &&
   columns.some((other) => other.role === 'value' && /^(?:số|khối) lượng$/iu.test(other.head));
 
 /** A plan of "4 km" can stand beside a result of "4.650 m". */
@@ -271,10 +277,13 @@ function valueDraft(parts: RowParts, picked: Picked, plan: Picked | undefined): 
   const { table, subject, name } = parts;
   const { column } = picked;
   const read = asGrowth(parts, picked) ?? picked.read;
-  const ofColumn = column.unit === '%' || isBesideQuantity(column, table) ? column.unit : undefined;
+  const ofColumn = column.unit === '%' || isBesideQuantity(column, parts) ? column.unit : undefined;
   // "18/22 vụ" in a row of per cent is a rate, and so is "18/22 (81,8%)" in a row without a unit.
-  const ofRow = parts.unit || column.unit || (read.share === undefined ? '' : '%');
-  const isCountedRate = read.total !== undefined && ofRow === '%' && !column.holdsPlans;
+  const ofRow =
+    parts.unit || column.unit || (read.total !== undefined && read.share !== undefined ? '%' : '');
+  // So is "120 (3,5%)", where the first figure can be no rate.
+  const isCount = read.total !== undefined || (read.share !== undefined && Number(read.value) > 100);
+  const isCountedRate = isCount && (ofRow || impliedUnit(table, name.name)) === '%' && !column.holdsPlans;
   const ofCell = isCountedRate ? '%' : read.unit;
   const stated =
     ofCell ||

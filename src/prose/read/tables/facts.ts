@@ -6,6 +6,7 @@ import type { PaperFrame } from '../frame/paper-frame.ts';
 import type { Draft } from '../site.ts';
 import { isFigureCell, isNoFigure } from './cells.ts';
 import { typesOfComparisons } from './comparisons.ts';
+import { addUp } from './completed-columns.ts';
 import { rowDrafts } from './drafts.ts';
 import { mendScale, pick, resultsLeftOut } from './figures.ts';
 import { type ColumnFrame, framesOf, fromCode } from './frames.ts';
@@ -46,7 +47,8 @@ export function tableFacts(table: Table, paper: PaperFrame): { drafts: Draft[]; 
     row.cells[table.columns.findIndex((column) => column.role === role)]?.text ?? '';
   const framed = new Map<string, ColumnFrame[]>();
   const parentOf = new Map<Draft, Position>();
-  let isBelowTotal = false;
+  let isPartOfTotal = addUp(table.rows);
+  let group = '';
   let above = '';
   let place = '';
   let owner = '';
@@ -77,8 +79,9 @@ export function tableFacts(table: Table, paper: PaperFrame): { drafts: Draft[]; 
             : above;
     if (cell === '' || isFigureCell(cell)) continue;
     above = cell;
+    group = textIn(row, 'group') || group;
     const name = names.read(
-      withoutPeriodNote(cell),
+      (group !== cell && completeBareName(cell, [group])) || withoutPeriodNote(cell),
       cell === order ? '' : order,
       textIn(row, 'unit'),
       hasFigures,
@@ -94,8 +97,8 @@ export function tableFacts(table: Table, paper: PaperFrame): { drafts: Draft[]; 
     const frames = framed.get(key) ?? framesOf(table, stated, paper);
     if (!framed.has(key)) findings.push(...periodsLeftOut(table, frames));
     framed.set(key, frames);
-    const subject = subjectOf(table, name, isBelowTotal);
-    isBelowTotal ||= drafts.length === 0 && subject === table.title.subject;
+    const subject = subjectOf(table, name, isPartOfTotal);
+    isPartOfTotal ||= drafts.length === 0 && subject === table.title.subject;
     if (subject === null) {
       if (!isRepeated(table, row)) findings.push(rowLeftOut(row, cell));
       continue;
@@ -174,12 +177,12 @@ function isTotalOf(subject: string, name: string): boolean {
 
 /**
  * The name of the quantity in a row, '' where the column alone gives it; null where neither does.
- * `isBelowTotal`: the first row was the total of the title, so the others are its parts.
+ * `isPartOfTotal`: a row is the total of the title, so the others are its parts.
  */
 function subjectOf(
   table: Table,
   { name, place, isTotal, frame }: RowName,
-  isBelowTotal: boolean,
+  isPartOfTotal: boolean,
 ): string | null {
   const isNamed = place === undefined && !isTotal && frame === undefined;
   const { subject } = table.title;
@@ -195,7 +198,7 @@ function subjectOf(
       );
     const needsMore = !namesQuantity(name) && !isInColumns;
     return needsMore &&
-      (isBelowTotal || table.title.isSubjectOfAll || name.split(' ').length <= MAX_SHORT_NAME) &&
+      (isPartOfTotal || table.title.isSubjectOfAll || name.split(' ').length <= MAX_SHORT_NAME) &&
       subject !== undefined &&
       namesQuantity(subject)
       ? `${subject}: ${name}`

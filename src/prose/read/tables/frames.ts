@@ -98,7 +98,7 @@ function frameOf(column: Column, { title, columns }: Table, rows: RowsFrame, pap
     rows.kind ??
     ((isBefore && own.toYear === undefined) || (isSoFar && title.kind === 'target') ? 'actual' : title.kind);
   // "9 tháng | Cả năm" are results, whatever the document is called.
-  const isInterim = columns.some(({ period }) => period.rest === '-9M');
+  const isInterim = columns.some(({ kind, period }) => period.rest === '-9M' || kind === 'estimate');
   // So are figures beside a plan, or beside those of other provinces.
   const isCompared = columns.some(
     ({ kind, place = '' }) => kind === 'target' || isProvince(place) || /^cả nước$/iu.test(place),

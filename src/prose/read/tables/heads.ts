@@ -98,7 +98,7 @@ const TASK_ROLES: readonly [RegExp, ColumnRole][] = [
   [/sản phẩm(?! (?:nông|công|ocop|chủ lực))|kết quả (?:đầu ra|dự kiến|cần đạt)/u, 'product'],
   [/^(?:đơn vị(?: tính)?|đvt|đv(?: tính)?|đ\.?v\.?t\.?|đơn vị đo)$/u, 'unit'],
   [
-    /^(?:điểm chuẩn|tự chấm|(?:kế hoạch |số )?(?:vốn )?còn lại)$|^(?:số )?(?:chưa|còn phải|không) thực hiện|nhận xét|ghi chú|đánh giá(?! lại)|cơ quan|thẩm quyền|nguồn số liệu|tham chiếu|kỳ gốc|điện thoại|sđt|địa chỉ|họ (?:và )?tên|năm sinh|chức vụ|^ngày|số (?:quyết định|hiệu|văn bản)/u,
+    /^(?:điểm chuẩn|tự chấm|(?:kế hoạch |số )?(?:vốn )?còn lại)$|^(?:số )?(?:chưa|còn phải|không) thực hiện|nhận xét|ghi chú|(?<!được )đánh giá(?! lại)|cơ quan|thẩm quyền|nguồn số liệu|tham chiếu|kỳ gốc|điện thoại|sđt|địa chỉ|họ (?:và )?tên|năm sinh|chức vụ|^ngày|số (?:quyết định|hiệu|văn bản)/u,
     'note',
   ],
   // The growth that next year's plan implies is no comparison of a result.
@@ -118,13 +118,13 @@ const PLAN =
 const ESTIMATE =
   /(?<![A-Za-zÀ-ỹ])(?:ước(?![A-Za-zÀ-ỹ])|ưth|uth)|dự kiến|dự báo|sơ bộ|tạm tính|^khả năng(?:$| cả năm| thực hiện| đạt)/u;
 const RESULT =
-  /thực hiện|kết quả|^thực tế$|^(?:tại )?(?:ngày )?3[01]\/|(?<![A-Za-zÀ-ỹ])th(?![A-Za-zÀ-ỹ])|đạt được|(?<![A-Za-zÀ-ỹ])đã (?:thực hiện|giải ngân|đạt)|(?<![A-Za-zÀ-ỹ])đạt(?![A-Za-zÀ-ỹ]| chuẩn)|quyết toán|đánh giá lại|^qt$|^(?:thực|số) (?:thu|chi)(?![A-Za-zÀ-ỹ]| [A-Za-zÀ-ỹ])|chính thức|giải ngân|số liệu/u;
+  /thực hiện|kết quả|^thực tế$|^tại (?:ngày )?3[01]\/|(?<![A-Za-zÀ-ỹ])th(?![A-Za-zÀ-ỹ])|đạt được|(?<![A-Za-zÀ-ỹ])đã (?:thực hiện|giải ngân|đạt)|(?<![A-Za-zÀ-ỹ])đạt(?![A-Za-zÀ-ỹ]| chuẩn)|quyết toán|đánh giá lại|^qt$|^(?:thực|số) (?:thu|chi)(?![A-Za-zÀ-ỹ]| [A-Za-zÀ-ỹ])|chính thức|giải ngân|số liệu/u;
 const PRIOR = /cùng kỳ|năm (?:(?:liền )?trước|liền kề|cũ|ngoái)|(?<![A-Za-zÀ-ỹ])ck(?![A-Za-zÀ-ỹ])|kỳ trước/u;
 const NEXT = /năm (?:sau|tới|đến$|tiếp theo|kế hoạch)|^phương hướng$/u;
 const RELATIVE = /(tháng|quý) (trước|này|báo cáo)/u;
 const RUNNING = /(?:lũy|luỹ) kế|cộng dồn|từ đầu năm/u;
 const COMPARES =
-  /so sánh|so với|(?<![A-Za-zÀ-ỹ])so (?:20\d\d|th |thực hiện|mức|kh|ck|cùng|kế|năm|dự|nq|nghị|chỉ tiêu|mục tiêu)|(?<![A-Za-zÀ-ỹ])(?:tăng|giảm)|tốc độ tăng|tỷ lệ (?:đạt|hoàn thành|th|thực hiện|giải ngân)(?![A-Za-zÀ-ỹ])|giải ngân.* tỷ lệ|bình quân (?:năm )?\(?%|tương đối|tuyệt đối|mức độ (?:đạt|hoàn thành)|(?:%|phần trăm)\s*(?:năm trước|kh|kế hoạch|nq|ck|th|dt|dự toán|cùng kỳ|nghị quyết)|^chênh lệch(?: \(.*\))?$|^% (?:hoàn thành|đạt|thực hiện)|^20\d\d ?\/ ?20\d\d|(?:th(?![A-Za-zÀ-ỹ])|thực hiện|đạt)(?![^/]*(?:tháng|quý|\dt)[^/]{0,4}\/\s*\d)[^/]{0,12}\/\s*(?:kh|kế hoạch|ck|cùng kỳ|dt|dự toán|nq|th|năm|\d{4})|(?<![A-Za-zÀ-ỹ])(?:đạt|hoàn thành)\s*\(?%/u;
+  /so sánh|so với|(?<![A-Za-zÀ-ỹ])so (?:20\d\d|th |thực hiện|mức|kh|ck|cùng|kế|năm|dự|nq|nghị|chỉ tiêu|mục tiêu)|(?<![A-Za-zÀ-ỹ])(?:tăng|giảm)|tốc độ tăng|tỷ lệ (?:đạt|hoàn thành|th|thực hiện|giải ngân)(?![A-Za-zÀ-ỹ])|giải ngân.* tỷ lệ|bình quân (?:năm )?\(?%|tương đối|tuyệt đối|mức độ (?:đạt|hoàn thành)|(?:%|phần trăm)\s*(?:năm trước|kh|kế hoạch|nq|ck|th|dt|dự toán|cùng kỳ|nghị quyết)|^đạt t[ỷỉ] lệ(?: ?\(?%\)?)?$|^% (?:hoàn thành|đạt|thực hiện)|^20\d\d ?\/ ?20\d\d|(?:th(?![A-Za-zÀ-ỹ])|thực hiện|đạt)(?![^/]*(?:tháng|quý|\dt)[^/]{0,4}\/\s*\d)[^/]{0,12}\/\s*(?:kh|kế hoạch|ck|cùng kỳ|dt|dự toán|nq|th|năm|\d{4})|(?<![A-Za-zÀ-ỹ])(?:đạt|hoàn thành)\s*\(?%/u;
 const ONLY_SHARE = /^\(?(?:tỷ lệ|tỉ lệ|tl|tiến độ)?\s*\(?%?\)?$/u;
 const CHANGE = /tăng|giảm|\+\s*\/?\s*-/u;
 const UNIT = /\(\s*(?:đvt\s*:\s*|đơn vị(?: tính)?\s*:\s*)?([^()]{1,30})\)|(?:,\s*|(?<=[A-Za-zÀ-ỹ]) )(%)$/u;
@@ -147,7 +147,9 @@ export function unitIn(text: string): string | undefined {
   if (listedUnits(text).size > 0) return undefined;
   if (stated !== undefined && stated !== '') return countedIn(stated) ?? stated;
   // "(tỷ đồng, giá so sánh 2010)"
-  const found = UNIT.exec(text.replace(/[,;] (?:theo )?giá [^()]*(?=\))/u, ''));
+  const found = UNIT.exec(
+    text.replace(/[,;] (?:theo )?giá [^()]*(?=\))|(?<=\()(?:theo )?giá [^(),;]*[,;] /iu, ''),
+  );
   const unit = (found?.[1] ?? found?.[2])?.trim();
   return unit !== undefined && isUnit(unit) ? unit : undefined;
 }

@@ -2,7 +2,7 @@
 
 /** Nouns that open the name of a quantity. A row or column without one inherits it from its parent. */
 const QUANTITY =
-  /^(?:tổng|số|tỷ lệ|tỉ lệ|tỷ trọng|tỷ suất|diện tích|năng suất|sản lượng|giá trị|doanh thu|doanh số|thu|chi|vốn|nguồn vốn|mức|dân số|thu nhập|lao động(?!(?:,| -| và) (?:đời sống|việc làm|xã hội|dạy nghề|đào tạo|thương binh|giảm nghèo))|hộ|kim ngạch|tốc độ|chỉ số|độ|mật độ|quy mô|khối lượng|công suất|bình quân|lượt|lượng|huy động|giải ngân|xuất khẩu|nhập khẩu|cơ cấu|grdp|nợ|dư nợ|trị giá|kinh phí|chênh lệch|điểm|đàn|sĩ số)(?![A-Za-zÀ-ỹ])/iu;
+  /^(?:tổng|số|tỷ lệ|tỉ lệ|tỷ trọng|tỷ suất|diện tích|năng suất|sản lượng|giá trị|doanh thu|doanh số|thu|chi|vốn|nguồn vốn|mức|dân số|thu nhập|lao động(?!(?:,| -| và) (?:đời sống|việc làm|xã hội|dạy nghề|đào tạo|thương binh|giảm nghèo))|hộ|kim ngạch|tốc độ|chỉ số|độ|mật độ|quy mô|khối lượng|công suất|bình quân|lượt|lượng|huy động|giải ngân|thanh toán vốn|xuất khẩu|nhập khẩu|cơ cấu|grdp|nợ|dư nợ|trị giá|kinh phí|chênh lệch|điểm|đàn|sĩ số)(?![A-Za-zÀ-ỹ])/iu;
 export const namesQuantity = (name: string): boolean => QUANTITY.test(name);
 
 const PLACE =

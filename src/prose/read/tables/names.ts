@@ -201,7 +201,6 @@ export class RowNames {
     // "Diện tích rừng trồng mới (Ha)", "Rừng phòng hộ"
     const isKind = fold(whole.name)
       .split(' ')
-      .slice(1)
       .includes(fold(name).split(' ')[0] ?? '');
     return isKind || USUAL_PART.test(name) ? 7 : 2;
   }

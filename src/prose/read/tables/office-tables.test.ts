@@ -136,13 +136,70 @@ describe('a header', () => {
 
   it('"Số vụ" takes the subject of the title where the rows add up', () => {
     const rows = 'Tuyến|Số vụ|So với 2030\nQuốc lộ|11|-3\nTỉnh lộ|7|+1\nTổng|18|-2';
-    expect(read('Thống kê tai nạn giao thông', rows).at(-1)).toBe(
-      'Số vụ tai nạn giao thông = 18 vụ, yoy_abs -2',
-    );
+    expect(read('Thống kê tai nạn giao thông', rows).at(-1)).toBe('Số vụ tai nạn giao thông = 18 vụ');
     expect(read('Thống kê tai nạn giao thông', 'Nội dung|Số vụ\nCháy|4\nTrộm cắp|9')).toEqual([
       'Số vụ: Cháy = 4 vụ',
       'Số vụ: Trộm cắp = 9 vụ',
     ]);
+  });
+});
+
+describe('the subject of a figure', () => {
+  it('comes from the column on the left of bare names', () => {
+    const rows =
+      'Loại cây|Chỉ tiêu|ĐVT|Thực hiện\nNgô|Diện tích|ha|1.400\n|Sản lượng|tấn|6.930\nLạc|Diện tích|ha|420';
+    expect(read('Kết quả', rows)).toEqual([
+      'Diện tích ngô = 1400 ha',
+      'Sản lượng ngô = 6930 tấn',
+      'Diện tích lạc = 420 ha',
+    ]);
+  });
+
+  it('comes from the title of a table of one crop', () => {
+    const rows = 'Đơn vị|Vụ Mùa||Sản lượng cả năm (tấn)\n|DT (ha)|SL (tấn)|\nToàn huyện|2.100|11.180|24.710';
+    expect(read('Diện tích, năng suất, sản lượng lúa', rows).map((one) => one.split(' = ')[0])).toEqual([
+      'Diện tích lúa vụ Mùa',
+      'Sản lượng lúa vụ Mùa',
+      'Sản lượng lúa',
+    ]);
+  });
+
+  it('comes from the title, without its place, where the last row is the total', () => {
+    const rows = 'Khu vực|Thực hiện (%)\nNông - lâm - thủy sản|30,9\nTổng|100';
+    expect(read('Kết quả cơ cấu kinh tế huyện Bình Hà', rows)[0]).toBe(
+      'cơ cấu kinh tế: Nông - lâm - thủy sản = 30.9 %',
+    );
+  });
+
+  it('is in the columns where the rows are periods', () => {
+    const rows = 'Thời gian|Doanh thu du lịch (tỷ đồng)\nQuý I|37,4\nCả năm|116,8';
+    expect(read('Kết quả', rows)).toEqual([
+      'Doanh thu du lịch = 37.4 tỷ đồng 2031-Q1',
+      'Doanh thu du lịch = 116.8 tỷ đồng',
+    ]);
+  });
+});
+
+describe('tables that resemble those', () => {
+  it.each([
+    [
+      'Chỉ tiêu|ĐVT|Năm 2030|Năm 2031|So với cùng kỳ\nĐàn bò|con|2.000|1.900|-5\nĐàn lợn|con|1.000|1.100|10\nĐàn dê|con|500|515|3',
+      'Đàn bò = 1900 con, yoy_pct -5',
+    ],
+    ['Chỉ tiêu|ĐVT|Thực hiện\nTỷ lệ hộ nghèo|%|120 (3,5%)', 'Tỷ lệ hộ nghèo = 3.5 %'],
+    ['Xã|Tỷ lệ bác sĩ trên vạn dân\nToàn huyện|9,5', 'Tỷ lệ bác sĩ trên vạn dân = 9.5'],
+    ['Sản lượng (tấn)|Thực hiện\nSố hộ nuôi|90', 'Số hộ nuôi = 90 hộ'],
+    [
+      'Chỉ tiêu|Số lượng|ĐVT|Giá trị (triệu đồng)\nVốn vay||tỷ đồng|2,5\nBò giống|9|con|135',
+      'Vốn vay = 2.5 tỷ đồng',
+    ],
+    [
+      'Dự án|Kế hoạch trong năm|Lũy kế giải ngân đến 31/12/2031\nĐường trục xã|5.000|4.500',
+      'Đường trục xã = 4500, plan_value 5000',
+    ],
+    ['Khu vực|Doanh thu (tỷ đồng)\nDịch Vụ|400\nThương Mại|300', 'Doanh thu: Dịch Vụ = 400 tỷ đồng'],
+  ])('keep their meaning: %s', (rows, measure) => {
+    expect(read('Kết quả', rows)).toContain(measure);
   });
 });
 

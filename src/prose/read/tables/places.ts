@@ -8,7 +8,9 @@ export function placeBareNames(columns: readonly Column[]): Column[] {
   const values = columns.filter(({ role }) => role === 'value');
   const bare = values.filter(({ part }) => part !== undefined && isBareName(part));
   const placed = values.filter(({ place }) => place !== undefined);
-  const areAllPlaces = values.every((one) => bare.includes(one) || placed.includes(one) || isWhole(one.head));
+  const areAllPlaces = values.every(
+    (one) => bare.includes(one) || placed.includes(one) || isWhole(one.group || one.head),
+  );
   const isListed = areAllPlaces && bare.length + placed.length > 1;
   // "Huyện thực hiện | Toàn tỉnh": beside the results of the table's own place, the whole is that of the level above
   const hasOwn = values.some(

@@ -6,7 +6,7 @@ import { cellsOf, type Line } from '../text/lines.ts';
 import type { Spanned } from '../text/spans.ts';
 import { findCaptioned } from './captioned-figures.ts';
 import { holdsFigure, type NumberStyle, numberStyle } from './cells.ts';
-import { settleColumns } from './column-contents.ts';
+import { cellsIn, settleColumns } from './column-contents.ts';
 import { chooseNameColumn, markIndents, separateMeasures } from './columns.ts';
 import { completeColumns } from './completed-columns.ts';
 import { findFlattened } from './flattened-tables.ts';
@@ -143,7 +143,7 @@ function readBlock(rows: readonly Row[], above: readonly string[], below: readon
     const kind = kindOf(own, part, isHeadless);
     if (kind === null) return [];
     const nameAt = own.findIndex(({ role }) => role === 'name');
-    const ownTitle = withCorner(title, own[nameAt]?.head ?? '');
+    const ownTitle = withCorner(title, own[nameAt]?.head ?? '', cellsIn(part, nameAt));
     return [{ ...span, kind, columns: own, nameAt, rows: part, title: ownTitle, style, marked }];
   });
 }

@@ -42,7 +42,8 @@ const NO_SUBJECT =
   /^(?:từ ngày|độc lập|cộng h(?:òa|oà) xã hội|đảng cộng sản|số:? \d+|ngày|hôm nay|cập nhật|đăng|niên độ|kỳ báo cáo|trang (?:chủ|thông tin)|cổng)(?![A-Za-zÀ-ỹ])/iu;
 /** The signer of the report above an annex. */
 const PERSON = /^\S+ Thị \S|^(?:Nguyễn|Phạm|Đặng|Bùi|Đỗ|Huỳnh|Võ|Ngô) \S+ \S/u;
-const OFFICE = /^(?:UBND|HĐND|SỞ|(?:CHI )?CỤC|VĂN PHÒNG|KHO BẠC) /u;
+const OFFICE =
+  /^(?:(?:UBND|HĐND|SỞ|(?:CHI )?CỤC|VĂN PHÒNG|KHO BẠC) |(?:Sở|Phòng|Ban|Chi cục|Cục|Văn phòng) \p{Lu}\p{Ll})/u;
 const NUMBERED = /^(?:biểu|bảng|phụ lục|mẫu)(?:\s+số)?\s*[\dIVX]{0,4}[A-Za-zÀ-ỹ]?(?:\s*[:.–-]\s*|\s+|$)/iu;
 
 function kindOf(text: string): TableTitle['kind'] {
@@ -73,12 +74,14 @@ function subjectOf(text: string): string | undefined {
     .replace(/^sản lượng một số cây(?: trồng)? chủ yếu/iu, 'Sản lượng')
     .replace(/(?<=sản phẩm trên địa bàn) (?:tỉnh|thành phố) .*/iu, '')
     .replace(/(?<=giá tiêu dùng)(?:,| và) .*/iu, '')
+    .replace(/^diện tích, năng suất(?:,| và) sản lượng (?=\S)/iu, '')
+    .replace(/ qua các năm/iu, '')
     .replace(INTRODUCTION, '')
     .replace(/ so(?: với)? (?:cùng kỳ(?: năm trước)?|năm trước)/iu, '')
     .replace(/\([^()]*\)/g, ' ')
     .replace(/(?:đvt|đơn vị(?: tính)?)\s*:.*$/iu, ' ')
     .replace(
-      /^(?:(?:tổng hợp|kết quả|tình hình|thực hiện|số liệu|kế hoạch|dự toán|mục tiêu|ước|báo cáo|thống kê|quyết toán|bảng|biểu)\s+)+/iu,
+      /^(?:(?:tổng hợp|kết quả|tình hình|tiến độ|thực hiện|số liệu|kế hoạch|dự toán|mục tiêu|ước|báo cáo|thống kê|quyết toán|bảng|biểu)\s+)+/iu,
       '',
     )
     .replace(/(?:quý\s+[iv1-4]+|(?:\d{1,2} )?tháng(?: \d{1,2})?(?: đầu năm)?)(?=[\s,:/]|$)/giu, ' ')
@@ -90,19 +93,31 @@ function subjectOf(text: string): string | undefined {
       /\s+(?:theo|của|tại|phân theo|chia theo|(?<!sản phẩm )trên địa bàn)\s+(?:các |từng )?(?:xã|phường|huyện|thôn|ấp|đơn vị|địa phương|tỉnh).*$/iu,
       '',
     )
-    .replace(/\s+(?:(?:phân|chia) theo \p{Ll}+(?: \p{Ll}+){0,3}|theo khu vực kinh tế)\s*:?\s*$/iu, '')
+    .replace(
+      /\s+(?:(?:phân|chia) theo \p{Ll}+(?: \p{Ll}+){0,3}|theo (?:khu vực kinh tế|mặt hàng))\s*:?\s*$/iu,
+      '',
+    )
     .replace(/\s+(?:của )?(?:các|từng) (?:xã|phường|huyện|thôn|ấp|đơn vị|địa phương)\s*$/iu, '')
     .replace(/\s+/g, ' ')
     .replace(/(?<=đầu tư công)(?: kế hoạch)?(?: theo (?:nguồn(?: vốn)?|chủ đầu tư|dự án))? ?$/iu, '')
     .replace(/(?: (?:và|(?:các|theo) (?:quý|tháng)|theo (?:địa bàn|giá hiện hành)))+ ?$/iu, '')
     .replace(/^[\s,.:/-]+|[\s,.:/-]+$/g, '');
-  return subject.length < 4 ||
+  return subject.length < 3 ||
     subject.length > 90 ||
     /^(?:phụ lục|chỉ tiêu|các chỉ tiêu|một số chỉ tiêu)/iu.test(subject)
     ? undefined
     : isCapitals(subject)
       ? subject[0] + subject.slice(1).toLowerCase()
       : subject;
+}
+
+const WITH_PLACE =
+  /^(.+?),? (?:của )?((?:tỉnh|thành phố|huyện|quận|thị xã|xã|phường)(?: \p{Lu}\p{Ll}+){2,3})$/u;
+
+/** "Thu ngân sách huyện Bình Hà". */
+function splitPlace(words: string, known: string | undefined): Pick<TableTitle, 'subject' | 'place'> {
+  const [, subject, place] = WITH_PLACE.exec(words) ?? [];
+  return subject && place && namesQuantity(subject) ? { subject, place: known ?? place } : { subject: words };
 }
 
 /** Of "Tỉnh An Sơn - Huyện Bình Hà", the last place. */
@@ -148,15 +163,16 @@ export function readTitle(lines: readonly string[], notes: readonly string[] = [
       !OFFICE.test(line)
     ) {
       const subject = subjectOf(line);
-      if (subject !== undefined && !isPlaceName(subject)) title.subject = subject;
+      if (subject !== undefined && !isPlaceName(subject))
+        Object.assign(title, splitPlace(subject, title.place));
     }
   }
   return title;
 }
 
 /** The header above the names can state the quantity and unit of all rows: "Tỷ lệ huy động (%)". */
-export function withCorner(title: TableTitle, head: string): TableTitle {
-  const unit = unitIn(head);
+export function withCorner(title: TableTitle, head: string, names: readonly string[]): TableTitle {
+  const unit = names.some(namesQuantity) ? undefined : unitIn(head);
   const subject = unit !== undefined && namesQuantity(head) ? subjectOf(head) : undefined;
   return subject === undefined ? title : { ...title, unit, subject, isSubjectOfAll: true };
 }
