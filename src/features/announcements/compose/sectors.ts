@@ -26,7 +26,8 @@ export const isWithinSector = (rank: number | undefined, before: number | undefi
 const SHARE_HEAD =
   /^(?:t[ỷỉ] trọng(?: GR?DP)?|cơ cấu (?:(?:các |nhóm )*(?:khu vực|ngành) (?:trong )?)?(?:kinh tế|GR?DP)[^:]*:|cơ cấu (?:kinh tế|GRDP)) /iu;
 const SHARE_TAIL = / (?:trong (?:cơ cấu (?:kinh tế|GR?DP)|GR?DP))?(?: ?\(giá hiện hành\))?$/u;
-const GROWTH_HEAD = /^(?:(?:tốc độ tăng(?: trưởng)?|tăng trưởng) )?(?:(?:giá trị )?GRDP )?/iu;
+const GROWTH_HEAD =
+  /^(?:(?:tốc độ tăng(?: trưởng)?|tăng trưởng) )?(?:(?:(?:giá trị )?GRDP|tổng sản phẩm trên địa bàn(?: \(GRDP\))?)(?: \(giá [^()]*\))?:? )?/iu;
 
 const PRICES = / \((?:theo )?giá [^()]*\)$/u;
 

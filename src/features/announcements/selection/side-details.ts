@@ -38,7 +38,7 @@ const listLongReports = (results: readonly YearResult[]): Set<string> =>
       .map(([id]) => id),
   );
 
-const OF_BUDGET = /^(?:tổng (?:nguồn |số )?)?(?:thu(?! nhập| hút)|chi|thuế|phí|lệ phí|tiền|các khoản) /iu;
+const OF_BUDGET = /^(?:tổng (?:nguồn |số )?)?(?:thu(?! nhập| hút)|chi|thuế|phí|lệ phí|tiền|các khoản|vốn (?:ngân sách|nước ngoài)) /iu;
 
 const MAIN_LINE =
   /^(?:tổng )?(?:thu|chi) (?:ngân sách|NS|nội địa|đầu tư phát triển|thường xuyên)[^:]*$|xuất,? (?:khẩu, )?nhập khẩu$|tiền sử dụng đất$|xổ số[^:]*$/iu;
@@ -51,7 +51,8 @@ const classify = ({ name, relations }: YearResult): AnnexRow | null => {
   if (OF_BUDGET.test(name)) return MAIN_LINE.test(name) ? 'filler' : 'detail';
   const isPlanned = relations.some(({ type }) => /plan|estimate/.test(type));
   if (!name.includes(': ')) return isPlanned ? null : 'filler';
-  return isPlanned || PRODUCE.test(name) ? 'filler' : 'detail';
+  // "Các huyện, thị xã: Kết nạp đảng viên" is a subtotal.
+  return (isPlanned && !/^các /iu.test(name)) || PRODUCE.test(name) ? 'filler' : 'detail';
 };
 
 /** The rows that only a long table lists, or one of many short ones. A draft takes no `detail`, and a `filler` while it has room. */
