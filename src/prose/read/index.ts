@@ -22,6 +22,7 @@ import { readSections } from './layout/sections.ts';
 import { readTheme } from './layout/theme.ts';
 import { readMeasures } from './measures/measures.ts';
 import { markAdjustedPlans } from './output/adjusted-plans.ts';
+import { markRevisedResults } from './output/revised-results.ts';
 import { selectCounts, selectMeasures, selectPublic } from './output/select.ts';
 import {
   dateFact,
@@ -115,6 +116,7 @@ export function readFacts(text: string, options: ReadOptions = {}): Facts {
   inheritGrowth(prose, stated);
   const reported = selectPublic(normal.text, withoutUnreported(stated, framed));
   const candidates = [...withoutScopesOfTasks(reported, given), ...tabled.flatMap((t) => t.drafts)];
+  if (normal.isRevising) markRevisedResults(candidates, framed, normal.text);
   const kept = options.keepsRepeats ? counts : selectCounts(counts);
   const tasks = [
     ...tables.filter((t) => t.kind === 'tasks').flatMap((t) => taskFacts(t, year)),

@@ -11,7 +11,7 @@ import { figureValue } from './classify.ts';
 const REPLACES =
   /(?:^|[,;(] ?)(?:nay |xin |được )*(?:(?:sửa|đính chính|điều chỉnh|cập nhật)(?: lại)? (?:là|thành)|số(?: liệu)? (?:đúng|chính xác|chính thức) là|đọc(?: lại)? là):? $/iu;
 const REPLACED =
-  /(?:thay (?:cho|vì)|không phải|(?:^|[,;(] ?)(?:con )?số (?:liệu )?(?:ước|cũ|đã báo cáo|báo cáo trước)|\((?:đã|trước đây) (?:báo cáo|ước|công bố)(?= (?:là |đạt |tăng |giảm )*$)|\((?:dự thảo |báo cáo |biểu )[^,;:()]{0,30}(?:ghi|nêu|ước))(?:[^\d,;:()]|\d+\/[\d/]+){0,40} $/iu;
+  /(?:thay (?:cho|vì|thế (?:số|mức))|không phải|[,;(] ?(?:trước (?:đây |đó )?(?:đã )?(?:báo cáo|ghi)|báo cáo (?:trước|cũ)|số đã công bố)|(?:^|[,;(] ?)(?:con )?số (?:liệu )?(?:ước|cũ|đã báo cáo|báo cáo trước)|\((?:đã|trước đây) (?:báo cáo|ước|công bố)(?= (?:là |đạt |tăng |giảm )*$)|\((?:dự thảo |báo cáo |biểu )[^,;:()]{0,30}(?:ghi|nêu|ước))(?:[^\d,;:()]|\d+\/[\d/]+){0,40}:? $/iu;
 /** "…, tăng so với 16% báo cáo trước", "…, điều chỉnh giảm nhẹ từ 5,1%". */
 const IN_EARLIER_REPORT = /^ (?:(?:đã )?báo cáo )?trước(?: đó| đây)?[.,;)]|^ đã báo cáo/u;
 const CHANGED_FROM = /, (?:điều chỉnh )?(?:tăng|giảm)(?: nhẹ)? từ $/u;

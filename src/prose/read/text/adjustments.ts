@@ -8,7 +8,7 @@ const ADJUST = '(?:điều chỉnh|sửa đổi|giao lại)';
 const TYPE = /^ *(?:(?:NGHỊ QUYẾT|QUYẾT ĐỊNH|KẾT LUẬN|THÔNG BÁO)\s+|(?=V\/v))/mu;
 /** After the type, and perhaps after the body that decides. */
 const SUBJECT = new RegExp(
-  `^(?:(?:của|hội nghị) [^\\n]{0,120}?\\s+(?=về))?(?:về (?:việc )?|v/v:? )?(?:(?:phê duyệt|thông qua|thống nhất) )?${ADJUST}[^\\n]{0,60}?(?:${PLAN}(?! (?:tiêm|thi|vốn|sử dụng đất|tổ chức))|nghị quyết)`,
+  `^(?:(?:của|hội nghị) [^\\n]{0,120}?\\s+(?=về))?(?:về (?:việc )?|v/v:? )?(?:(?:phê duyệt|thông qua|thống nhất) )?${ADJUST}(?! (?:số liệu|kết quả|báo cáo))[^\\n]{0,60}?(?:${PLAN}(?! (?:tiêm|thi|vốn|sử dụng đất|tổ chức))|nghị quyết)`,
   'iu',
 );
 const DRAFT = /^ *\(?dự thảo\)? *$/imu;

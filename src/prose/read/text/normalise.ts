@@ -6,9 +6,9 @@ import { toHalfWidth } from '../../../kernel/folding.ts';
 import { memoize } from '../../../kernel/memoize.ts';
 import { type Adjustments, findAdjustments, rewordAdjustments } from './adjustments.ts';
 import { findConnectives, turnsAway } from './connectives.ts';
-import { findErrata } from './errata.ts';
 import { restoreDiacritics } from './restore-diacritics.ts';
 import { findReviewedTargets, type ReviewedTarget } from './reviewed-targets.ts';
+import { isRevision, listRevisionSteps } from './revisions/index.ts';
 import { findGaps } from './spacing.ts';
 import type { Replacement, Spanned } from './spans.ts';
 import { findSynonyms } from './synonyms/index.ts';
@@ -23,6 +23,8 @@ export type NormalText = MappedText & {
   turns: ReadonlySet<number>;
   /** With offsets in the source. */
   adjustments: Adjustments;
+  /** The document corrects or updates the figures of another. */
+  isRevising: boolean;
   /** In the source: the plans that stand before their results. */
   reviewedPlans: readonly ReviewedTarget['plan'][];
 };
@@ -100,8 +102,11 @@ export function normalise(source: string): NormalText {
   const turns = connectives
     .filter(({ start, end, text: kept }) => kept === '' && turnsAway(simple.text.slice(start, end)))
     .map(({ end }) => toSource(simple, end));
-  const direct = replaceSpans(simple, connectives);
-  const plain = replaceSpans(direct, findErrata(direct.text));
+  const isRevising = isRevision(simple.text);
+  const plain = listRevisionSteps(isRevising).reduce(
+    (mapped, find) => replaceSpans(mapped, find(mapped.text)),
+    replaceSpans(simple, connectives),
+  );
   const adjustments = findAdjustments(plain.text);
   const reviewed = findReviewedTargets(plain.text);
   const reworded = [
@@ -115,6 +120,7 @@ export function normalise(source: string): NormalText {
   return {
     ...replaceSynonyms(plain, findSynonyms(plain.text, reworded)),
     turns: new Set(turns),
+    isRevising,
     adjustments: {
       decisions: adjustments.decisions.map(inSource),
       passages: adjustments.passages.map(inSource),
