@@ -1,24 +1,38 @@
 // A letter that revises results is written after their period, and speaks of plans and of the months that the old figures
-// lacked. Its figures are results of the period that it names first, unless their own words say otherwise.
-import type { PaperFrame } from '../frame/paper-frame.ts';
+// lacked. Its figures are results of the period that it names first, unless their own words or a heading say otherwise.
 import type { Draft, Prose } from '../site.ts';
 
 const HEAD_LENGTH = 1200;
 const DAYS = /ngày \d{1,2} tháng \d{1,2} năm \d{4}/gu;
-const NAMED = /(?:([69]) tháng (?:đầu )?)?năm (\d{4})|(?:báo cáo|sơ kết) ([69]) tháng/iu;
+const NAMED =
+  /(?:([69]) tháng (?:đầu )?|(tháng \d+|quý \S+|\d+ tháng) )?năm (\d{4})|(?:báo cáo|sơ kết) ([69]) tháng/giu;
 const MONTHS: Readonly<Record<string, string>> = { '6': '-H1', '9': '-9M' };
 
-function findRevisedPeriod(text: string, { issuedOn }: PaperFrame): string | undefined {
-  const named = NAMED.exec(text.slice(0, HEAD_LENGTH).replace(DAYS, ''));
-  if (!issuedOn || !named) return undefined;
-  const [, inYear, year = issuedOn.slice(0, 4), months = inYear] = named;
-  if (months !== undefined) return `${year}${MONTHS[months]}`;
-  return issuedOn >= `${year}-11` ? year : undefined;
+/** `text`: without its dates. The year of a law is too long ago. */
+function findRevisedPeriod(text: string, issuedOn: string): string | undefined {
+  const issuedIn = issuedOn.slice(0, 4);
+  for (const [, inYear, otherPart, year = issuedIn, months = inYear] of text
+    .slice(0, HEAD_LENGTH)
+    .matchAll(NAMED)) {
+    if (Number(year) < Number(issuedIn) - 1) continue;
+    if (months !== undefined) return `${year}${MONTHS[months]}`;
+    return otherPart === undefined && issuedOn >= `${year}-11` ? year : undefined;
+  }
+  return undefined;
 }
 
 const OF_PLAN = /kế hoạch(?! vốn)|chỉ tiêu|dự toán|nghị quyết|giao (?!quân|thông)|mục tiêu|phấn đấu/iu;
+const HEADS_PLANS = /(?:giao|đến năm|phấn đấu|mục tiêu|đề ra|chỉ tiêu (?:kế hoạch|năm))[^\n]{0,80}:\n/iu;
 const OF_MONTHS = /tháng|quý|vụ |(?:đến|tại) (?:hết )?(?:ngày )?\d/iu;
 const OF_YEAR = /(?:cả|trong) năm/iu;
+/** A short heading, or the header of a column. */
+const HEADS_MONTHS = /[\t\n][^\t\n]{0,24}(?:tháng \d|\d tháng|quý)[^\t\n.]{0,16}(?=[\t\n])/iu;
+const LAST_MONTHS = /-(?:\d\d|1\dM)$/;
+
+const startOf = (text: string, pattern: RegExp | string): number => {
+  const at = text.search(pattern);
+  return at < 0 ? text.length : at;
+};
 
 /** `whole`: the text with its tables. */
 export function markRevisedResults(
@@ -26,30 +40,27 @@ export function markRevisedResults(
   { text, sentences, paper }: Prose,
   whole: string,
 ): void {
-  const revised = findRevisedPeriod(whole, paper);
+  const { issuedOn } = paper;
+  const undated = whole.replace(DAYS, (day) => ' '.repeat(day.length));
+  const revised = issuedOn ? findRevisedPeriod(undated, issuedOn) : undefined;
   if (revised === undefined) return;
   const year = revised.slice(0, 4);
-  const nextYearAt = whole.replace(DAYS, (day) => ' '.repeat(day.length)).indexOf(`năm ${Number(year) + 1}`);
-  const inRow = Map.groupBy(drafts, ({ start }) => start);
+  const next = String(Number(year) + 1);
+  const nextYearAt = startOf(undated, `năm ${next}`);
+  const plansAt = startOf(undated, HEADS_PLANS);
+  const monthsAt = startOf(undated, HEADS_MONTHS);
   for (const draft of drafts) {
-    const { period = '', start, at = start, kind, fromTable } = draft;
-    const isAhead = period.slice(0, 4) > year;
-    if (
-      (period !== '' && period < year) ||
-      period.includes('/') ||
-      (isAhead && nextYearAt >= 0 && nextYearAt < at)
-    )
-      continue;
-    if (fromTable) {
-      if (kind !== 'target' && inRow.get(start)?.length === 1) draft.period = revised;
-      continue;
-    }
-    const before = text.slice(sentences[draft.sentence]?.start, at);
+    const { period = year, start, at = start, kind, fromTable } = draft;
+    const isOfIssue = period.startsWith(next) && !period.includes('/') && at < nextYearAt;
+    if (!isOfIssue && (!period.startsWith(year) || period.includes('/'))) continue;
+    const before = fromTable ? '' : text.slice(sentences[draft.sentence]?.start, at);
     const isPlan = kind === 'target' || kind === 'plan';
-    if (isPlan && OF_PLAN.test(before)) continue;
+    if (isPlan && (fromTable || OF_PLAN.test(before) || at > plansAt)) continue;
     if (isPlan) draft.kind = 'actual';
-    const clause = before.split(/[,;] /).at(-1) ?? '';
-    if (isAhead || period === '' || (revised === year && (!OF_MONTHS.test(before) || OF_YEAR.test(clause))))
-      draft.period = revised;
+    const isOfLead =
+      LAST_MONTHS.test(period) &&
+      at < monthsAt &&
+      (!OF_MONTHS.test(before) || OF_YEAR.test(before.split(/[,;] /).at(-1) ?? ''));
+    if (isOfIssue || isOfLead || draft.period === undefined) draft.period = revised;
   }
 }

@@ -25,11 +25,14 @@ type Rewording = ReturnType<typeof reword>;
 
 const findAll = (text: string, rewordings: readonly Rewording[]): Replacement[] =>
   rewordings.flatMap(({ pattern, usual }) =>
-    [...text.matchAll(pattern)].map(({ index, 0: words }) => ({
-      start: index,
-      end: index + words.length,
-      text: usual,
-    })),
+    [...text.matchAll(pattern)].map(({ index: start, 0: words }) => {
+      const end = start + words.length;
+      // Without a capital, the rest would continue the sentence before it.
+      const opens = usual === '' && text.endsWith('. ', start) && /\p{Ll}/u.test(text.charAt(end));
+      return opens
+        ? { start, end: end + 1, text: text.charAt(end).toUpperCase() }
+        : { start, end, text: usual };
+    }),
   );
 
 /** Of two that begin together, the first holds. */
@@ -60,13 +63,20 @@ export const findCitations = (text: string): Replacement[] => findAll(text, CITA
 const CLAUSE = '(?:[^\\n.,;]|[.,]\\d){1,300}';
 /** "…, do doanh thu đạt 90 tỷ đồng" has a result of its own. */
 const CAUSE = `(?:do|vì|nhờ|bởi) (?![^\\n.,;]{0,80}(?:đạt|là) \\d)${CLAUSE}`;
-/** The communes and months in a reason would be taken for those of the figure. */
 const REASONS = [
   reword(`(?<=\\d[^\\n.;]{0,50}), ${CAUSE}`),
   reword(`(?<=\\d(?:%|(?: [A-Za-zÀ-ỹ]{1,8}){1,2})) ${CAUSE}`),
   reword(`${OPENING}(?:do|vì) (?![^\\n,.]{0,160}(?:\\d tháng|năm \\d))[^\\n,.]{5,160}, `),
+];
+/** The communes and months in a reason would be taken for those of the figure. */
+const MISLEADS = /(?:xã|phường|thị trấn|thôn|ấp) \p{Lu}|tháng \d/u;
+
+const VERBS = [
   reword('(?<![A-Za-zÀ-ỹ])thành(?= \\d)(?<!(?:hoàn|hình|giá|trở) thành)(?<!từ \\d[^\\n]{0,40})', 'đạt'),
   reword(' (?:theo số (?:liệu )?)?chính thức(?= (?:là|đạt) \\d)'),
 ];
 
-export const findReasons = (text: string): Replacement[] => findAll(text, REASONS);
+export const findReasons = (text: string): Replacement[] => [
+  ...findAll(text, REASONS).filter(({ start, end }) => MISLEADS.test(text.slice(start, end))),
+  ...findAll(text, VERBS),
+];

@@ -4,11 +4,12 @@ import type { Replacement } from '../spans.ts';
 
 const REPORTED =
   /đã (?:báo cáo|ghi|nêu|in|viết|gửi|cung cấp|công bố|trình)|(?:^| )(?:cũ|sai)$|trước (?:khi )?đính chính/iu;
+const ONLY_REPORTED = /^(?:số |liệu |ước |tính |kết quả ){0,3}(?:đã báo cáo|cũ$)/iu;
 /** Only in a revision; elsewhere these stand beside the result as figures of their own. */
 const EARLIER =
   /(?<!(?:năm|tháng|kỳ|quý) )trước(?! hạn)|ban đầu|điện báo|^số (?:liệu )?(?:trình|ước|sơ bộ|tạm tính|báo cáo|công bố|tại)|lần (?:1|đầu)|^(?:theo |tại )?báo cáo(?! lần 2| lại| bổ sung)|chỉnh từ$/iu;
 const REVISED =
-  /cập nhật|chính thức|(?:đính|điều|hiệu) chỉnh|đính chính|đúng(?! hạn)|sửa(?! chữa)|(?<!năm |còn )(?:sau|lại)(?![A-Za-zÀ-ỹ])|^số (?:liệu )?mới$|^thành$|lần 2|^thực (?:hiện|tế|thu)|chốt|quyết toán/iu;
+  /cập nhật|chính thức|(?:đính|điều|hiệu) chỉnh|đính chính|đúng$|sửa(?! chữa)|(?<!năm |còn )(?:sau|lại)(?![A-Za-zÀ-ỹ])|^số (?:liệu )?mới$|^thành$|lần 2|^thực (?:hiện|tế|thu)|chốt|quyết toán/iu;
 const PLAN = /^(?:dự toán|kế hoạch|chỉ tiêu)/iu;
 const TIME = /(?: (?:đến|cả năm|năm)| \d+ tháng)(?: .*)?$/u;
 /** Their numbers are no figures, or compare the two columns. */
@@ -31,7 +32,7 @@ function findRevision(cells: readonly string[], isRevising: boolean): Revision |
   const heads = cells.map((cell, c) => (c === 0 || cell.length > LONGEST_HEAD ? '' : cell.trim()));
   // "Kế hoạch cũ | Điều chỉnh" are two plans that both held.
   const isOld = (head: string) =>
-    isRevising ? REPORTED.test(head) || EARLIER.test(head) : REPORTED.test(head) && !PLAN.test(head);
+    isRevising ? REPORTED.test(head) || (EARLIER.test(head) && !PLAN.test(head)) : ONLY_REPORTED.test(head);
   const reportedAt = heads.findLastIndex(isOld);
   const isNew = (at: number) => REVISED.test(heads[at] ?? '') && !isOld(heads[at] ?? '');
   const revisedAt = [1, -1, 2].map((step) => reportedAt + step).find(isNew) ?? -1;

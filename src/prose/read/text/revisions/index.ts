@@ -6,12 +6,12 @@ import { findRevisedCells } from './columns.ts';
 import { findRevisedPairs } from './pairs.ts';
 
 const HEAD_LENGTH = 1000;
-/** A longer document, or one with a part on shortcomings or tasks, is a report of its own. */
+/** A longer document, a conclusion, or one with a part on shortcomings or tasks, has more than revisions. */
 const LONGEST = 6000;
 const OF_REPORT =
-  /\n(?:[IVX]+|[A-C]|Phần \S+)[.:-]? [^\n]{0,30}(?:hạn chế|tồn tại|nhiệm vụ|phương hướng|giải pháp)/iu;
+  /\nkết luận của |\n(?:[IVX]+|[A-C]|Phần \S+)[.:-]? [^\n]{0,30}(?:hạn chế|tồn tại|nhiệm vụ|phương hướng|giải pháp)/iu;
 const NUMBERED = /(?:^|[\n\t])Số:? ?\d+[/-]/u;
-const FIGURES = '(?:lại )?(?:một số |các |hai |ba )?(?:số(?! lượng)|kết quả|báo cáo)';
+const FIGURES = '(?:lại )?(?:một số |các |hai |ba )?(?:số (?:liệu|thu|chi)|kết quả|báo cáo)';
 const REVISES = new RegExp(
   `đính chính|giải trình|đánh giá (?:lại|bổ sung)|báo cáo (?:bổ sung|lại)|(?:gửi|cung cấp) lại|hiệu chỉnh|chỉnh lý|tiếp thu(?:,| ý kiến)|kết quả thẩm định|số (?:liệu )?chốt|chốt sổ|thay cho số|bổ sung tình hình|(?:điều chỉnh|sửa(?: đổi)?|bổ sung|thay thế|chốt|xác nhận|rà soát) ${FIGURES}|cập nhật (?:${FIGURES}|(?:các |một số )?chỉ tiêu)|chỉnh sửa|số (?:liệu |thu )?chính thức`,
   'iu',

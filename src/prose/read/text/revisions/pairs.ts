@@ -30,30 +30,41 @@ const BEFORE_OLD = new RegExp(
   `(?<![A-Za-zÀ-ỹ])${anyOf(`${REPORTED}|đã|tính|là|đạt|số(?: liệu)?|nhầm|được|xin|nay|tương ứng|(?:(?:nâng|tăng|giảm|hạ) )?từ|sửa(?: lại)?|đính chính|điều chỉnh`)}{0,24}$|[\\s:"“]*$`,
   'iu',
 );
-const OTHER_NAME =
-  /(?<![A-Za-zÀ-ỹ])(?:tổng|t[ỷỉ] lệ(?! này)|thu|chi|sản lượng|diện tích|giá trị|kim ngạch|số (?:hộ|người|lao|xã))(?![A-Za-zÀ-ỹ])/iu;
-const OTHER_TIME = /năm (?:\d{4}|trước|ngoái)|cùng kỳ|đầu năm/u;
+/** Beside these, a second figure is that of another time, or the result of a plan. */
+const OF_OTHER = /năm (?:\d{4}|trước|ngoái)|tháng|quý|cùng kỳ|đầu năm|dự toán|kế hoạch|giao (?!thông|quân)/iu;
+const IS_REVISED = new RegExp(`${CORRECTS}|lại|chỉnh|chính thức`, 'iu');
+/** "Giảm từ 5,2% xuống 4,1%" is the change of a year. */
+const FROM = /(?<!(?:tăng|giảm) )(?:từ|sửa) ["“]?$/u;
 
 const lastClause = (words: string): string => words.split(/[.;] |\n/).at(-1) ?? '';
+
+const isComparable = (a: Figure, b: Figure): boolean =>
+  a.unit === b.unit && Math.max(a.size / b.size, b.size / a.size) <= MOST_REVISED;
 
 function revises(text: string, old: Figure, next: Figure): boolean {
   const between = text.slice(old.end, next.start);
   if (old.unit !== next.unit || between.length > REACH || between.includes('\t')) return false;
-  const factor = Math.max(old.size / next.size, next.size / old.size);
-  if (factor > MOST_REVISED && !IS_CORRECTED.test(between)) return false;
+  if (!isComparable(old, next) && !IS_CORRECTED.test(between)) return false;
   const before = lastClause(text.slice(Math.max(0, old.start - REACH), old.start));
   // The rest of a unit: "đảng [viên]".
   const joint = between.replace(/^ (?!nay|sửa)[A-Za-zÀ-ỹ]+(?=[\s,;."”])/u, (word) =>
     ONLY_JOINS.test(word) ? word : '',
   );
   if (/(?:từ|sửa) ["“]?$/u.test(before))
-    return ONLY_JOINS.test(joint) && !OTHER_TIME.test(text.slice(next.end, next.end + 20));
-  if (!BEFORE_NEW.test(between.slice(-80))) return false;
-  const clause = lastClause(between).split(', ').at(-1) ?? '';
-  if (ONLY_JOINS.test(joint)) return true;
-  if (between.split(/\n+/).length > 2) return false;
+    return (
+      FROM.test(before) &&
+      ONLY_JOINS.test(joint) &&
+      !OF_OTHER.test(text.slice(next.end, next.end + 20).split(/[,.;]/)[0] ?? '')
+    );
+  if (!BEFORE_NEW.test(between.slice(-80)) || between.split(/\n+/).length > 2) return false;
+  if (OF_OTHER.test(before) && !IS_REVISED.test(between)) return false;
+  if (/thực (?:tế|hiện|thu)/u.test(between) && !MARKS_OLD.test(before)) return false;
   // Without a name of its own, the new figure can only have that of the old one.
-  return ONLY_JOINS.test(clause.replace(SUBJECT, '')) || (MARKS_OLD.test(before) && !OTHER_NAME.test(clause));
+  const clause =
+    lastClause(between)
+      .split(/, | nên /u)
+      .at(-1) ?? '';
+  return ONLY_JOINS.test(joint) || ONLY_JOINS.test(clause.replace(SUBJECT, ''));
 }
 
 const TOPIC = /(?:^|\n)[^\n]{0,12}?[Vv]ề [^\n.:;]{5,120}(?=[.:][^\n]*$)/u;
@@ -82,8 +93,9 @@ export function findRevisedPairs(text: string): Replacement[] {
     unit,
   }));
   return figures.flatMap((old, i) => {
-    const next = figures.slice(i + 1, i + 2 + MOST_BETWEEN).find((one) => revises(text, old, one));
-    if (next === undefined) return [];
+    const later = figures.slice(i + 1, i + 2 + MOST_BETWEEN);
+    const next = later.find((one) => isComparable(old, one) || revises(text, old, one));
+    if (next === undefined || !revises(text, old, next)) return [];
     const start = findEndOfName(text, old);
     const verb = /(?:tăng|giảm|còn)$/u.test(text.slice(start - 4, start)) ? '' : ' đạt';
     const isEstimate = /ước(?: tính| đạt| là)? $/u.test(text.slice(next.start - 10, next.start));

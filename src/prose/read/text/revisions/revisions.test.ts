@@ -87,9 +87,31 @@ describe('a letter that updates a figure', () => {
 
   it.each([
     'Thu ngân sách đạt 340 tỷ đồng. Chi ngân sách sau rà soát là 362,5 tỷ đồng.',
+    'Diện tích lúa ước đạt 1.200 ha; rừng trồng mới 900 ha.',
+    'Xã Tân Lập báo cáo 120 hộ nghèo, xã An Bình sau rà soát còn 95 hộ nghèo.',
+    'Tỷ lệ hộ nghèo năm 2030 là 5,2%, nay còn 4,1%.',
+    'Thu ngân sách 9 tháng ước đạt 600 tỷ đồng, cả năm ước thực hiện 820 tỷ đồng.',
+    'Thiệt hại 12 tỷ đồng do bão số 3 và 8 tỷ đồng do hạn hán.',
     'Thu ngân sách đạt 340 tỷ đồng, do tiền sử dụng đất đạt 162,5 tỷ đồng.',
-  ])('keeps both figures of two subjects: %s', (body) => {
+  ])('keeps both figures of two subjects or times: %s', (body) => {
     expect(read(body, { subject })).toHaveLength(2);
+  });
+
+  it.each([
+    ['Các chỉ tiêu đến năm 2035:\n- Tỷ lệ đô thị hóa đạt 45%.', subject, { kind: 'target', period: '2035' }],
+    ['Các chỉ tiêu năm 2031 được HĐND tỉnh giao:\n- Trồng rừng 1.200 ha.', subject, { kind: 'target' }],
+    ['Thu ngân sách đạt 85 tỷ đồng.', 'đính chính báo cáo tháng 11 năm 2031', { period: '2031-11' }],
+    ['Chỉ tiêu|ĐVT|Thực hiện tháng 11\nSản lượng lúa|tấn|9.000', subject, { period: '2031-11' }],
+    [
+      'Chỉ tiêu|ĐVT|Kế hoạch ban đầu|Thực hiện\nThu ngân sách|tỷ đồng|820|765',
+      subject,
+      { kind: 'actual', relations: [{ value: '820' }] },
+    ],
+    ['Tỷ lệ hộ nghèo giảm từ 5,2% xuống còn 4,1%.', subject, { relations: [{ value: '5.2' }] }],
+  ])('keeps the frame of "%s"', (body, about, measure) => {
+    expect(readFacts(letter(about, about.replace(/^.*?(?=tháng|năm)/u, ''), body)).measures).toMatchObject([
+      measure,
+    ]);
   });
 
   it("keeps a month's figure and next year's target", () => {
