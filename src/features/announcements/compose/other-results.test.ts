@@ -367,3 +367,11 @@ test('a minor budget line gives way where many short tables list results', () =>
   expect(composed(line)).toEqual(['101']);
   expect(composed(line, ...others)).not.toContain('101');
 });
+
+test.each([
+  'Tổng sản phẩm trên địa bàn: Dịch vụ',
+  'Tốc độ tăng GRDP: Dịch vụ',
+  'GRDP (giá so sánh 2010): Khu vực III',
+])('the row "%s" is the third sector', (name) =>
+  expect(findSector(result(name, '7', '%', 1, compared(growth)))?.rank).toBe(3),
+);

@@ -38,7 +38,8 @@ const listLongReports = (results: readonly YearResult[]): Set<string> =>
       .map(([id]) => id),
   );
 
-const OF_BUDGET = /^(?:tổng (?:nguồn |số )?)?(?:thu(?! nhập| hút)|chi|thuế|phí|lệ phí|tiền|các khoản|vốn (?:ngân sách|nước ngoài)) /iu;
+const OF_BUDGET =
+  /^(?:tổng (?:nguồn |số )?)?(?:thu(?! nhập| hút)|chi|thuế|phí|lệ phí|tiền|các khoản|vốn (?:ngân sách|nước ngoài)) /iu;
 
 const MAIN_LINE =
   /^(?:tổng )?(?:thu|chi) (?:ngân sách|NS|nội địa|đầu tư phát triển|thường xuyên)[^:]*$|xuất,? (?:khẩu, )?nhập khẩu$|tiền sử dụng đất$|xổ số[^:]*$/iu;
