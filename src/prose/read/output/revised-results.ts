@@ -8,13 +8,13 @@ const NAMED =
   /(?:([69]) tháng (?:đầu )?|(tháng \d+|quý \S+|\d+ tháng) )?năm (\d{4})|(?:báo cáo|sơ kết) ([69]) tháng/giu;
 const MONTHS: Readonly<Record<string, string>> = { '6': '-H1', '9': '-9M' };
 
-/** `text`: without its dates. The year of a law is too long ago. */
+/** `text`: without its dates. From April on, an earlier year is that of a law or a comparison. */
 function findRevisedPeriod(text: string, issuedOn: string): string | undefined {
   const issuedIn = issuedOn.slice(0, 4);
   for (const [, inYear, otherPart, year = issuedIn, months = inYear] of text
     .slice(0, HEAD_LENGTH)
     .matchAll(NAMED)) {
-    if (Number(year) < Number(issuedIn) - 1) continue;
+    if (issuedOn >= `${Number(year) + 1}-04`) continue;
     if (months !== undefined) return `${year}${MONTHS[months]}`;
     return otherPart === undefined && issuedOn >= `${year}-11` ? year : undefined;
   }

@@ -190,6 +190,12 @@ test.each([
   expect(last(`I. KẾT QUẢ\n${text}`)).toMatchObject({ value, period });
 });
 
+test('a figure with its share of the plan is a result, after words of assigning it', () => {
+  const text =
+    'Sau khi Ban Thường vụ giao chỉ tiêu đến từng chi bộ, tiến độ nhanh hơn; cả năm kết nạp 91 đảng viên, đạt 107,1% Nghị quyết.';
+  expect(last(`I. KẾT QUẢ\n${text}`)).toMatchObject({ value: '91', kind: 'actual' });
+});
+
 test('a growth that was reported before is no change of the growth', () => {
   const { relations } = last('Chỉ số sản xuất công nghiệp tăng 12,14% (đã báo cáo tăng 12,85%).') ?? {};
   expect(relations?.map(({ type }) => type)).toEqual(['yoy_pct', 'other_value']);

@@ -41,6 +41,7 @@ import {
   continueResults,
   dateBeforeOutlook,
   followSubheadings,
+  reachAssignedPlans,
   reviewPastYear,
 } from './result-evidence.ts';
 import { continueHolidays, limitToSpringCrop } from './seasons.ts';
@@ -79,6 +80,7 @@ export const PERIOD_STEPS: readonly Step[] = [
   reportCallUp,
   followYearEndReview,
   continueResults,
+  reachAssignedPlans,
   reviewPastYear,
   followSubheadings,
   dateBeforeOutlook,

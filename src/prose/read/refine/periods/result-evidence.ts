@@ -37,6 +37,17 @@ export function reviewPastYear(drafts: readonly Draft[], { text, sentences, pape
   }
 }
 
+/** "Sau khi giao chỉ tiêu, cả năm kết nạp 91 đảng viên, đạt 107% Nghị quyết": no target is set at a share of itself. */
+export function reachAssignedPlans(drafts: readonly Draft[], { text, sentences, paper }: Prose): void {
+  if (!paper.formal || paper.mode !== 'result' || !(paper.isLate || paper.isOver)) return;
+  for (const draft of drafts) {
+    if (draft.kind !== 'target' || draft.period !== String(paper.year) || draft.value === undefined) continue;
+    const words = text.slice(sentences[draft.sentence]?.start, draft.end);
+    const isCompared = draft.relations.some(({ type }) => type === 'pct_of_plan');
+    if (isCompared && /^Sau khi [^,;]*giao /u.test(words) && !AHEAD.test(words)) draft.kind = 'actual';
+  }
+}
+
 /** A subheading with a figure belongs to the results below it, and not to the aims above. */
 export function followSubheadings(drafts: readonly Draft[], { text, sentences, paper }: Prose): void {
   const { formal, title } = paper;

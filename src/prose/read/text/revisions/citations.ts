@@ -72,6 +72,8 @@ const REASONS = [
 const MISLEADS = /(?:xã|phường|thị trấn|thôn|ấp) \p{Lu}|tháng \d/u;
 
 const VERBS = [
+  // What was taken out of the old figure does not limit the new one.
+  reword(`${OPENING}sau khi (?:loại )?trừ (?:[^\\n,.]{0,40} )?này, `),
   reword('(?<![A-Za-zÀ-ỹ])thành(?= \\d)(?<!(?:hoàn|hình|giá|trở) thành)(?<!từ \\d[^\\n]{0,40})', 'đạt'),
   reword(' (?:theo số (?:liệu )?)?chính thức(?= (?:là|đạt) \\d)'),
 ];

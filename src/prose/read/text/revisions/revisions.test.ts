@@ -78,6 +78,7 @@ describe('a letter that updates a figure', () => {
     '- Thu ngân sách: 362,5 tỷ đồng (số cũ: 340 tỷ đồng).',
     'Báo cáo gửi ngày 05/12. Vì xã Tân Lập gửi muộn, nay xin điều chỉnh thu ngân sách thành 362,5 tỷ đồng (đã báo cáo 340 tỷ đồng).',
     'Có ý kiến cho rằng thu ngân sách 340 tỷ đồng là thấp.\nThu ngân sách đạt 362,5 tỷ đồng.',
+    'Sau khi trừ khoản này, thu ngân sách đạt 362,5 tỷ đồng.',
     'Biểu cũ chưa tính số thu trong tháng 12. Sở gửi lại:\nChỉ tiêu|ĐVT|Báo cáo lần 1|Báo cáo lần 2\nThu ngân sách|tỷ đồng|340|362,5',
     'Chỉ tiêu|ĐVT|Số liệu mới|Số liệu cũ\nThu ngân sách|tỷ đồng|362,5|340',
     'Chỉ tiêu|ĐVT|Số đã báo cáo HĐND|Tăng, giảm|Số đánh giá lại\nThu ngân sách|tỷ đồng|340|+22,5|362,5',
@@ -112,6 +113,11 @@ describe('a letter that updates a figure', () => {
     expect(readFacts(letter(about, about.replace(/^.*?(?=tháng|năm)/u, ''), body)).measures).toMatchObject([
       measure,
     ]);
+  });
+
+  it('takes no year of a comparison for the one that it revises', () => {
+    const text = letter('cập nhật số liệu', 'của tỉnh', 'Tỷ lệ hộ nghèo còn 4,31% (cuối năm 2030 là 6,84%).');
+    expect(readFacts(text).measures[0]).toMatchObject({ value: '4.31', period: '2031' });
   });
 
   it("keeps a month's figure and next year's target", () => {
