@@ -7,9 +7,9 @@ const REPORTED =
 const ONLY_REPORTED = /^(?:số |liệu |ước |tính |kết quả ){0,3}(?:đã báo cáo|cũ$)/iu;
 /** Only in a revision; elsewhere these stand beside the result as figures of their own. */
 const EARLIER =
-  /(?<!(?:năm|tháng|kỳ|quý) )trước(?! hạn)|ban đầu|điện báo|^số (?:liệu )?(?:trình|ước|sơ bộ|tạm tính|báo cáo|công bố|tại)|lần (?:1|đầu)|^(?:theo |tại )?báo cáo(?! lần 2| lại| bổ sung)|chỉnh từ$/iu;
+  /(?<!(?:năm|tháng|kỳ|quý) )trước(?! hạn)|ban đầu|điện báo|^tạm tính|^số (?:liệu )?(?:trình|ước|sơ bộ|tạm tính|báo cáo|công bố|tại)|lần (?:1|đầu)|^(?:theo |tại )?báo cáo(?! lần 2| lại| bổ sung)|chỉnh từ$/iu;
 const REVISED =
-  /cập nhật|chính thức|(?:đính|điều|hiệu) chỉnh|đính chính|đúng$|sửa(?! chữa)|(?<!năm |còn )(?:sau|lại)(?![A-Za-zÀ-ỹ])|^số (?:liệu )?mới$|^thành$|lần 2|^thực (?:hiện|tế|thu)|chốt|quyết toán/iu;
+  /cập nhật|chính thức|(?:đính|điều|hiệu) chỉnh|đính chính|đúng$|đọc là$|sửa(?! chữa)|(?<!năm |còn )(?:sau|lại)(?![A-Za-zÀ-ỹ])|^số (?:liệu )?mới$|^thành$|lần 2|^thực (?:hiện|tế|thu)|chốt|quyết toán/iu;
 const PLAN = /^(?:dự toán|kế hoạch|chỉ tiêu)/iu;
 const TIME = /(?: (?:đến|cả năm|năm)| \d+ tháng)(?: .*)?$/u;
 /** Their numbers are no figures, or compare the two columns. */
@@ -38,7 +38,9 @@ function findRevision(cells: readonly string[], isRevising: boolean): Revision |
   const revisedAt = [1, -1, 2].map((step) => reportedAt + step).find(isNew) ?? -1;
   const [reported, revised] = [heads[reportedAt], heads[revisedAt]];
   if (!reported || !revised || coverOtherTimes(reported, revised)) return undefined;
-  const kind = PLAN.exec(reported)?.[0] ?? PLAN.exec(revised)?.[0] ?? 'Giá trị';
+  // Beside a plan they are results; else the title tells.
+  const usual = heads.some((head) => /^(?:dự toán|kế hoạch)/iu.test(head)) ? 'Thực hiện' : 'Giá trị';
+  const kind = PLAN.exec(reported)?.[0] ?? PLAN.exec(revised)?.[0] ?? usual;
   const unit = /\([^()]*\)$/.exec(revised)?.[0] ?? '';
   const time = TIME.exec(revised.replace(unit, ''))?.[0] ?? '';
   const asides = new Set(cells.flatMap((one, c) => (ASIDE.test(one.trim()) ? c : [])));

@@ -80,6 +80,8 @@ describe('a letter that updates a figure', () => {
     'Có ý kiến cho rằng thu ngân sách 340 tỷ đồng là thấp.\nThu ngân sách đạt 362,5 tỷ đồng.',
     'Sau khi trừ khoản này, thu ngân sách đạt 362,5 tỷ đồng.',
     'Biểu cũ chưa tính số thu trong tháng 12. Sở gửi lại:\nChỉ tiêu|ĐVT|Báo cáo lần 1|Báo cáo lần 2\nThu ngân sách|tỷ đồng|340|362,5',
+    'Nội dung|Đã in|Xin đọc là\nThu ngân sách|340 tỷ đồng|362,5 tỷ đồng',
+    'Hết hạn kế hoạch năm 2031, Sở cập nhật:\nNội dung|ĐVT|Kế hoạch|Tạm tính|Số chốt\nThu ngân sách|tỷ đồng|350|340|362,5',
     'Chỉ tiêu|ĐVT|Số liệu mới|Số liệu cũ\nThu ngân sách|tỷ đồng|362,5|340',
     'Chỉ tiêu|ĐVT|Số đã báo cáo HĐND|Tăng, giảm|Số đánh giá lại\nThu ngân sách|tỷ đồng|340|+22,5|362,5',
   ])("gives only the new one, as the year's and the locality's: %s", (body) => {
