@@ -33,6 +33,10 @@ const emptyTab = async (page: Page, url: string): Promise<void> => {
   await page.mouse.move(0, 0);
   const session = await context.newCDPSession(page);
   await session.send('Storage.clearDataForOrigin', { origin: url, storageTypes: 'all' });
+  // Browsers keep a public page for a while, and the next test would see the old one.
+  const { entries } = await session.send('Page.getNavigationHistory');
+  if (entries.some((entry) => entry.url.includes('/cong-khai/')))
+    await session.send('Network.clearBrowserCache');
   await session.send('Page.resetNavigationHistory');
   await session.detach();
 };
