@@ -112,7 +112,7 @@ export const words = defineWords('financial-plans', {
     version: 'Version {{version}}',
     showVersion: 'Show the plan at version {{version}}',
     changedCells: '{{count}} cells, of which {{replaced}} replace a figure',
-    changedCells_one: '{{count}} cell, of which {{replaced}} replace a figure',
+    changedCells_one: '{{count}} cell; figures replaced: {{replaced}}',
     noFigures: 'No figures yet',
     noFiguresHere: 'These columns have no figures yet.',
     enter: 'Enter figures',
