@@ -1,5 +1,4 @@
 // Synonyms with signs or digits, which no list of phrases can hold.
-import { decimal } from '../../../../kernel/decimal.ts';
 import { findAll } from '../clause.ts';
 import { prefilterOf } from '../prefilter.ts';
 import type { Replacement } from '../spans.ts';
@@ -11,6 +10,7 @@ import { LISTS } from './lists.ts';
 import { MARKERS } from './markers.ts';
 import { NUMBER, PLAN, UNIT } from './notation-parts.ts';
 import { PAIRED_COUNTS } from './paired-counts.ts';
+import { RANGES } from './ranges.ts';
 import { REVIEWED_PLANS } from './reviewed-plans.ts';
 import { SHORT_FORMS } from './short-forms.ts';
 import type { Notation } from './synonym.ts';
@@ -31,13 +31,6 @@ const DASHED_SHARES = String.raw`[\d,]+% - [\d,]+% - [\d,]+%`;
 
 const SECTOR_OF_SHARE = String.raw`(?:(?:công nghiệp|dịch vụ|thương mại)(?:(?!chiếm|tăng|góp)[^\d.;%\n]){1,24})?`;
 
-const TOLERANCE = String.raw`(?:±|\+/-) ?(\d(?:,\d\d?)?) ?(?:điểm (?:%|phần trăm)|%)`;
-
-function asRange([middle = '', bare, inBrackets = '']: readonly string[]): string {
-  const [size, tolerance] = [decimal(middle.replace(',', '.')), (bare ?? inBrackets).replace(',', '.')];
-  return `${size.minus(tolerance).toFixed()} - ${size.plus(tolerance).toFixed()}%`.replaceAll('.', ',');
-}
-
 const NOTATIONS: Notation[] = [
   ...EXCLUSIONS,
   ...EARLIER_LEVELS,
@@ -54,15 +47,7 @@ const NOTATIONS: Notation[] = [
     pattern: String.raw`\((?:(?:ĐVT|[Đđ]ơn vị tính): )?(${UNIT})\)(:| đạt) (${NUMBER})(?<=\d)(?=[.;]?$|; )`,
     usual: '$2 $3 $1',
   },
-  // "8,5% ± 0,5%", "4% (± 0,5 điểm %)"
-  {
-    pattern: String.raw`(?<![\d.,])(\d\d?(?:,\d\d?)?)%? ?(?:${TOLERANCE}|\(${TOLERANCE}\))`,
-    usual: asRange,
-  },
-  // "(7 - 7,5)%"
-  { pattern: String.raw`\((${NUMBER} ?- ?${NUMBER})\)(?= ?(?:${UNIT})(?![A-Za-zÀ-ỹ]))`, usual: '$1' },
-  // "7 ÷ 7,5%", "7% ~ 7,5%"; after an amount, "~" means "about".
-  { pattern: String.raw`(?:÷|~|--)(?<=\d%? ?(?:÷|~|--))(?= ?\d)`, usual: '-' },
+  ...RANGES,
   // "15,03% - 39,81 - 45,16%": the middle one of three shares has lost its sign.
   { pattern: String.raw`% - (\d\d?,\d\d?)(?= - \d\d?,\d\d?%)`, usual: '% - $1%' },
   // "công nghiệp-dịch vụ-nông nghiệp lần lượt là 67%-23%-10%"
