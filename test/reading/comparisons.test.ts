@@ -150,3 +150,10 @@ test.each([
   ],
   ['Tỷ lệ dùng nước sạch đạt 60% ở nông thôn', 'Tỷ lệ dùng nước sạch nông thôn đạt 60%.'],
 ])('keeps the bound, sign and scope of "%s"', (stated, written) => expect(rewrite(stated)).toBe(written));
+
+test('a dash after the base of a comparison is no part of it', () => {
+  const [growth] = readFacts(
+    'Năm 2026, GRDP tăng 13,8% (gần gấp 2 lần mức chung cả nước - ước gần 7%).',
+  ).measures;
+  expect(growth?.relations.flatMap(({ basis }) => basis ?? [])).toEqual(['cả nước']);
+});

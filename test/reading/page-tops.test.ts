@@ -23,6 +23,13 @@ describe('the article on a neighbour', () => {
     expect(placesIn(`${top}\n${HEADLINE}\n${TEXT}`)).toEqual(['Hải Dương']),
   );
 
+  test('stays its own where its lead calls it the province beside the locality', () =>
+    expect(
+      placesIn(
+        'Hải Dương hoàn thành 18/19 chỉ tiêu\nTỉnh giáp phía đông Hưng Yên khép lại năm 2026 với GRDP tăng 7,61%.\nXuất khẩu đạt 1,6 tỷ USD.',
+      ),
+    ).toEqual(['Hải Dương']));
+
   test('stays its own below a headline in capitals', () =>
     expect(placesIn(`MỘT NĂM KHÓ KHĂN NHÌN TỪ HẢI DƯƠNG\n04/12/2026\n${TEXT}`)).toEqual(['Hải Dương']));
 

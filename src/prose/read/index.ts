@@ -41,7 +41,7 @@ export { readRemarks } from './remarks/remarks.ts';
 export type { ReadOptions };
 
 export function readFacts(text: string, options: ReadOptions = {}): Facts {
-  const drafted = draftProse(text, options.year);
+  const drafted = draftProse(text, options.year, options.home);
   const { normal, lines, references, times, header, year, used, framed } = drafted;
   const { text: prose, sentences } = framed;
   const placed = placeDrafts(drafted, options);

@@ -37,8 +37,8 @@ import { lex } from './tokens/items.ts';
 import { findReferences } from './tokens/references.ts';
 
 /** `assumedYear`: where the text itself names none. */
-export function draftProse(text: string, assumedYear?: number) {
-  const normal = normalise(text);
+export function draftProse(text: string, assumedYear?: number, home?: string) {
+  const normal = normalise(text, home);
   const lines = linesOf(normal.text);
   const tables = findTables(lines);
   const mayBeInText = prefilterOf(normal.text);

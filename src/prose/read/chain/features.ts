@@ -1,7 +1,7 @@
 // What a model sees of a figure and of a candidate that it may belong to.
 import { itemAt } from '../../../kernel/must-get.ts';
 import { tagged, termsOf } from '../../../kernel/terms.ts';
-import { nameKey } from '../text/normalise.ts';
+import { nameKey } from '../text/word-keys.ts';
 import { contextOf, countBetween, distanceOf, keysAfter, keysBefore, keysOf, zoneOf } from './context.ts';
 import type { Candidate, Figure, Passage } from './passage.ts';
 

@@ -2,8 +2,8 @@
 // belong to one of these.
 import type { Draft } from '../site.ts';
 import { findAll } from '../text/clause.ts';
-import { wordKey } from '../text/normalise.ts';
 import type { Spanned } from '../text/spans.ts';
+import { wordKey } from '../text/word-keys.ts';
 import type { Sentence } from '../tokens/items.ts';
 
 /** `role`: how it relates to the first candidate, such as "above" or "past". */

@@ -6,7 +6,7 @@ import { isResultKind } from '../../../kernel/measure-kinds.ts';
 import { memoize } from '../../../kernel/memoize.ts';
 import type { Finding, Relation } from '../../facts.ts';
 import type { Draft } from '../site.ts';
-import { nameKey, nameWords as words } from '../text/normalise.ts';
+import { nameKey, nameWords as words } from '../text/word-keys.ts';
 import { say } from './say.ts';
 
 /** Words for a kind of quantity: the growth of X equals the growth of the value added of X. */

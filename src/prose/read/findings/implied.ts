@@ -3,7 +3,7 @@
 import { type Decimal, decimal } from '../../../kernel/decimal.ts';
 import type { Finding, Measure, Relation } from '../../facts.ts';
 import type { Draft } from '../site.ts';
-import { nameKey } from '../text/normalise.ts';
+import { nameKey } from '../text/word-keys.ts';
 import { rounded, say } from './say.ts';
 
 /** Half of the last printed digit, with a small margin: 101,29 is 101,285 … 101,295. */

@@ -45,6 +45,7 @@ const tidyBase = memoize((words) =>
   words
     .replace(/\s{2,}|[^\S ]/g, ' ')
     .replace(BEFORE_BASE, '')
+    .replace(/ -$/, '')
     .replace(/^(?=\d{4}$)/, 'năm '),
 );
 

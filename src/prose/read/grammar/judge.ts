@@ -2,7 +2,7 @@
 
 import { memoize } from '../../../kernel/memoize.ts';
 import { DEEDS } from '../lexicon/actors.ts';
-import { wordKey } from '../text/normalise.ts';
+import { wordKey } from '../text/word-keys.ts';
 import type { Item } from '../tokens/items.ts';
 import { matchItems } from '../tokens/match-items.ts';
 

@@ -1,8 +1,7 @@
 // Lines above the title of a document that has no formal heading: its office or web site, and its place and date.
 import { TYPE_NAMES } from '../lexicon/document-types.ts';
+import { OFFICE_LINE } from '../text/lines.ts';
 
-export const OFFICE_LINE =
-  /^(?:UBND|HĐND|[ỦU][YỶ] BAN|HỘI ĐỒNG|ĐẢNG|SỞ|PHÒNG|(?:CHI )?CỤC|BAN|VĂN PHÒNG|BẢO HIỂM|BHXH|KBNN|TRẠM|KHO BẠC|(?:TỈNH|THÀNH|HUYỆN|THỊ|QUẬN) (?:ỦY|UỶ)) /u;
 /** "ĐẢNG BỘ XÃ TÂN LẬP[ TỔNG KẾT NĂM]": what the office does makes the line a headline. */
 export const DEED =
   /(?<=(?:TỈNH|PHỐ|HUYỆN|QUẬN|XÃ|PHƯỜNG|TRẤN|ỦY|UỶ) (?!HỘI )(?:\S+ ){0,4}\S+)(?<! BAN| PHÒNG| SỞ)(?::| (?:TỔNG KẾT|SƠ KẾT|TỔ CHỨC|TRIỂN KHAI|ĐÁNH GIÁ|HỌP|GẶP MẶT|LÀM VIỆC|HOÀN THÀNH|THỰC HIỆN|THÔNG QUA|KHAI MẠC|BẾ MẠC|CÔNG BỐ|HỘI NGHỊ|KỲ HỌP|LONG TRỌNG|ĐẨY MẠNH|PHÁT ĐỘNG|LÃNH ĐẠO|LẦN THỨ|NĂM(?= \d))) .*/u;

@@ -1,6 +1,6 @@
 // A table of phrases looked up word by word, longest first. Keys are in the form of wordKey.
 
-import { intern, wordKey } from '../text/normalise.ts';
+import { intern, wordKey } from '../text/word-keys.ts';
 import type { Token } from '../tokens/tokens.ts';
 
 /** `second` repeats the second word, by which most entries are ruled out. */

@@ -5,7 +5,7 @@ import { isLex, isPlaceWord, isProper, keysOf, splitAtCommas } from '../grammar/
 import { ADVERBIAL } from '../grammar/topic.ts';
 import { ACTORS } from '../lexicon/actors.ts';
 import type { Draft, Site } from '../site.ts';
-import { nameWords } from '../text/normalise.ts';
+import { nameWords } from '../text/word-keys.ts';
 import type { Item } from '../tokens/items.ts';
 import { matchItems } from '../tokens/match-items.ts';
 

@@ -4,7 +4,7 @@ import { findSubject, opensSector } from '../grammar/narrated-subject.ts';
 import { keysOf, startsWithHead } from '../grammar/phrase.ts';
 import { earlierSubject } from '../grammar/topic.ts';
 import type { Draft, Site } from '../site.ts';
-import { nameWords } from '../text/normalise.ts';
+import { nameWords } from '../text/word-keys.ts';
 import { productBefore, textBefore, usualMatter } from './matter.ts';
 import { nameText } from './names.ts';
 import { topicOf } from './opening-subject.ts';

@@ -4,7 +4,7 @@ import { isResultKind } from '../../../kernel/measure-kinds.ts';
 import type { CountDraft } from '../counts/counts.ts';
 import type { Draft } from '../site.ts';
 import { namesQuantity } from '../tables/name-kinds.ts';
-import { wordKey } from '../text/normalise.ts';
+import { wordKey } from '../text/word-keys.ts';
 
 /** One such word marks a text as a public matter: a body, a locality, a plan or a result. */
 const OFFICIAL =

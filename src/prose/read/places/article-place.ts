@@ -2,7 +2,7 @@
 // names then picks the example. Given the locality for which the article is read, its votes decide instead.
 import { isProvince } from '../../../kernel/provinces.ts';
 import type { Draft } from '../site.ts';
-import { nameKey } from '../text/normalise.ts';
+import { nameKey } from '../text/word-keys.ts';
 import { isBelow, type LocatedText } from './home.ts';
 import type { Locality } from './localities.ts';
 import { type Article, listVotes, ownsFirstFigure, type Vote } from './place-votes.ts';

@@ -8,14 +8,14 @@ import { isLetterhead } from '../layout/letterhead.ts';
 import { ENDS_WITH_LUNAR_YEAR } from '../lexicon/lunar-years.ts';
 import { REGIONS } from '../lexicon/regions.ts';
 import { atEnd, countWords, findAll, replaceIfFound, unwrap } from '../text/clause.ts';
+import { withUsualCase } from '../text/headline-case.ts';
 import { LOWER, UPPER } from '../text/letters.ts';
 import { isCapitals } from '../text/lines.ts';
 import { compileSparse } from '../text/named-groups.ts';
-import { intern } from '../text/normalise.ts';
 import type { Spanned } from '../text/spans.ts';
+import { intern } from '../text/word-keys.ts';
 import type { Sentence } from '../tokens/items.ts';
 import { isContrasted } from './contrasts.ts';
-import { withPlaceCapitals } from './headline-places.ts';
 import { isVenueOrGuest } from './venues.ts';
 
 /** `level`: tỉnh, huyện, xã …; "nước" for the whole country or a region; empty where the text names none. */
@@ -201,7 +201,7 @@ function readHeadlines(text: string, sentences: readonly Sentence[], found: Loca
     const line = text.slice(start, end);
     if (line.length > LONGEST_HEADLINE || !isCapitals(line) || isLetterhead(line) || found[index]?.length)
       continue;
-    found[index] = withoutAddresses(text, findLocalities(withPlaceCapitals(line, found.flat()), start));
+    found[index] = withoutAddresses(text, findLocalities(withUsualCase(line, found.flat()), start));
   }
 }
 

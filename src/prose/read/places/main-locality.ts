@@ -1,7 +1,7 @@
 // The place of a document as its text alone shows it.
 import { isProvince } from '../../../kernel/provinces.ts';
 import type { DocumentHeader } from '../../facts.ts';
-import { nameKey } from '../text/normalise.ts';
+import { nameKey } from '../text/word-keys.ts';
 import { type Locality, tierOf } from './localities.ts';
 import { provinceOfByline } from './newspapers.ts';
 import { OWN_PROVINCE, otherThanLocality } from './other-subjects.ts';

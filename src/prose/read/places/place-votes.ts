@@ -2,7 +2,7 @@
 // stands: an article leads with its subject and brings its examples later.
 import { isCentralCity, isProvince } from '../../../kernel/provinces.ts';
 import { findAll } from '../text/clause.ts';
-import { nameKey } from '../text/normalise.ts';
+import { nameKey } from '../text/word-keys.ts';
 import type { LocatedText } from './home.ts';
 import { type Locality, levelOf, tierOf } from './localities.ts';
 import { isMain } from './sentence-places.ts';

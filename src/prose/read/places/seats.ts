@@ -1,8 +1,9 @@
 // The place of the office that a letterhead names.
-import { DEED, OFFICE_LINE } from '../layout/letterhead.ts';
+import { DEED } from '../layout/letterhead.ts';
 import { countWords } from '../text/clause.ts';
-import { nameKey } from '../text/normalise.ts';
-import { NO_PLACE_NAME } from './headline-places.ts';
+import { NO_PLACE_NAME } from '../text/headline-case.ts';
+import { OFFICE_LINE } from '../text/lines.ts';
+import { nameKey } from '../text/word-keys.ts';
 import { LONGEST_NAME, type Locality, levelOf } from './localities.ts';
 
 const ISSUER =

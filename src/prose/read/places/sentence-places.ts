@@ -5,7 +5,7 @@
 import { isProvince } from '../../../kernel/provinces.ts';
 import type { Draft } from '../site.ts';
 import { clauseBefore, unwrap } from '../text/clause.ts';
-import { nameKey } from '../text/normalise.ts';
+import { nameKey } from '../text/word-keys.ts';
 import type { Sentence } from '../tokens/items.ts';
 import { HAMLET, type Locality } from './localities.ts';
 import { speaksAsPeer } from './peer-speakers.ts';
@@ -281,7 +281,8 @@ const LOCATES_PLANT = /(?:nhà máy|dự án) mới (?:ở|tại) $/u;
 const RAISES_TOTAL = /^ (?:đã )?(?:đưa|nâng|kéo|giúp) (?!.* (?:của|toàn|này|đây) )/u;
 
 /** "Tỉnh giáp ranh phía nam của [An Sơn]" is another one. */
-const LOCATES_NEIGHBOUR = /(?:giáp ranh|láng giềng|hàng xóm)(?: phía \S+)? (?:của|với) $/u;
+const LOCATES_NEIGHBOUR =
+  /(?:giáp ranh|láng giềng|hàng xóm)(?: phía \S+)? (?:của|với) $|^(?:Tỉnh|Huyện|Địa phương) giáp(?: ranh)?(?: phía \S+)?(?: với)? $/u;
 
 function isSubject(
   text: string,

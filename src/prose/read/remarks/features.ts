@@ -1,7 +1,7 @@
 // What the model of remarks sees of a paragraph.
 import { REMARK_KINDS } from '../../../kernel/remarks.ts';
 import { tagged, termsOf } from '../../../kernel/terms.ts';
-import { nameWords } from '../text/normalise.ts';
+import { nameWords } from '../text/word-keys.ts';
 import type { Paragraph } from './paragraphs.ts';
 
 export const LABELS = [...REMARK_KINDS, 'none'] as const;

@@ -1,6 +1,7 @@
 // The paragraphs of a document, each with the headings that it stands below.
 import { readNumber, withoutNumber } from '../frame/outline.ts';
 import { countWords } from '../text/clause.ts';
+import { withoutCredit } from '../text/credit.ts';
 import { isCapitals, linesOf } from '../text/lines.ts';
 import { isLabel, type Topic, topicOfTitle } from './titles.ts';
 
@@ -17,8 +18,6 @@ export type Paragraph = {
 type Section = { style: string; topic: Topic | null };
 
 const BULLET = /^(?:[-–—+*•]|\((?:\d\d?|[ivx]{1,4})\))\s*/u;
-/** "(GLO)- ": the newspaper, before the lead of its article. */
-const CREDIT = /^\([^()]{2,30}\) ?[-–—] ?(?=\p{Lu})/u;
 const WRAPPED_AT_MARK = /(?<=[;,])\n(?=\p{Ll}{2})/gu;
 const FEWEST_WORDS = 7;
 const LONGEST_PARAGRAPH = 5_000;
@@ -68,7 +67,7 @@ export function listParagraphs(document: string, year: number): Paragraph[] {
   for (const { text: line, end } of linesOf(document.replace(WRAPPED_AT_MARK, ' '))) {
     if (!line || line.length > LONGEST_PARAGRAPH) continue;
     const text = withUsualNumber(line);
-    const words = withoutNumber(text).replace(BULLET, '').replace(CREDIT, '');
+    const words = withoutCredit(withoutNumber(text).replace(BULLET, ''));
     if (words.includes('\t')) continue;
     const { title, body } = splitTitle(words, text);
     const isProse = countWords(body) >= FEWEST_WORDS;

@@ -1,6 +1,6 @@
 // What the model of lead-ins sees of their words.
 import { tagged, termsOf } from '../../../kernel/terms.ts';
-import { wordKey } from '../text/normalise.ts';
+import { wordKey } from '../text/word-keys.ts';
 
 /** `place`: a part or another place. `time`: another time, a part of the period, or what did not happen. */
 export const SCOPES = ['whole', 'place', 'time'] as const;

@@ -2,7 +2,7 @@
 import { tagged, termsOf } from '../../../kernel/terms.ts';
 import { modeIn } from '../frame/kind-cues.ts';
 import { lunarYearPattern } from '../lexicon/lunar-years.ts';
-import { wordKey } from '../text/normalise.ts';
+import { wordKey } from '../text/word-keys.ts';
 import type { Run, Turn } from './runs.ts';
 
 export const SIDES = ['result', 'target'] as const;

@@ -1,6 +1,5 @@
 // Reads the lines above a table that apply to all of it: period, unit, plan or results, and the quantity.
-import { OFFICE_LINE } from '../layout/letterhead.ts';
-import { isCapitals } from '../text/lines.ts';
+import { isCapitals, OFFICE_LINE } from '../text/lines.ts';
 import { isUnit } from './cells.ts';
 import { kindIn, listedUnits, unitIn } from './heads.ts';
 import { isPlaceName, isProperName, namesQuantity } from './name-kinds.ts';

@@ -26,3 +26,7 @@ export function findCredit(text: string): Replacement | undefined {
     ? undefined
     : { start: credit.index, end: credit.index + credit[0].length, text: '' };
 }
+
+/** For one paragraph as it was typed, with any kind of dash. */
+export const withoutCredit = (paragraph: string): string =>
+  paragraph.slice(findCredit(paragraph.slice(0, HEAD_LENGTH).replace(/[–—]/gu, '-'))?.end ?? 0);

@@ -32,3 +32,7 @@ export function cellsOf(line: Line): Line[] {
   }
   return cells;
 }
+
+/** The start of an office's name, as its letterhead has it. */
+export const OFFICE_LINE =
+  /^(?:UBND|HĐND|[ỦU][YỶ] BAN|HỘI ĐỒNG|ĐẢNG|SỞ|PHÒNG|(?:CHI )?CỤC|BAN|VĂN PHÒNG|BẢO HIỂM|BHXH|KBNN|TRẠM|KHO BẠC|(?:TỈNH|THÀNH|HUYỆN|THỊ|QUẬN) (?:ỦY|UỶ)) /u;

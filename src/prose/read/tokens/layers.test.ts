@@ -1,7 +1,8 @@
 // The layers below facts, one by one.
 import { describe, expect, test } from 'vitest';
 import { completeTimes } from '../frame/complete-times.ts';
-import { normalise, toSource, wordKey } from '../text/normalise.ts';
+import { normalise, toSource } from '../text/normalise.ts';
+import { wordKey } from '../text/word-keys.ts';
 import { findTimes } from './dates.ts';
 import { readNumeral } from './numerals.ts';
 import { findReferences } from './references.ts';

@@ -1,6 +1,6 @@
 // Second layer: words, numerals and marks, with line breaks judged (inside a sentence, or ending one).
 import { isCapitals } from '../text/lines.ts';
-import { wordKey } from '../text/normalise.ts';
+import { wordKey } from '../text/word-keys.ts';
 
 export type Token = {
   kind: 'word' | 'num' | 'mark' | 'code';

@@ -5,7 +5,7 @@ import { readQualifier } from '../../lexicon/qualifiers.ts';
 import type { Draft, Prose } from '../../site.ts';
 import { unwrap } from '../../text/clause.ts';
 import { openingTimeLength } from '../../text/connectives.ts';
-import { nameWords } from '../../text/normalise.ts';
+import { nameWords } from '../../text/word-keys.ts';
 
 const PLACES =
   '(?:các|những|(?:\\d+|hai|ba|bốn|năm|sáu|bảy|tám|chín)(?= \\S+ (?:biên|vùng|miền|ven|đặc biệt|nghèo|thuộc|còn lại|30a))) (?:xã|huyện|phường|thôn|bản|ấp) (?!trong |trên |của |và |đã (?!đạt)|đều )';

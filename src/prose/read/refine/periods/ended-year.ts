@@ -21,9 +21,6 @@ function tellsOutcome({ relations }: Draft, words: string): boolean {
   return HAS_HAPPENED.test(clause) || (isCompared && !OF_PLANS.test(words));
 }
 
-const SETS_AIM =
-  /(?:mục|chỉ) tiêu|kế hoạch|dự toán|kịch bản|giao|ph[ấầ]n đấu|quyết tâm|[kh][ỳy] vọng|dự kiến|(?<![A-Za-zÀ-ỹ])(?:sẽ|cần|phải|để)(?![A-Za-zÀ-ỹ])/iu;
-
 /** "Sở chốt kim ngạch cả năm ở mức 1,2 tỷ USD, [bằng 92,3% kế hoạch]": nobody aims at such a share of a plan. */
 export const reportSharesOfPlans: Step = (drafts, { text, sentences, paper }) => {
   if (paper.formal || paper.mode === 'target') return;
@@ -34,7 +31,7 @@ export const reportSharesOfPlans: Step = (drafts, { text, sentences, paper }) =>
     );
     const at = draft.at ?? draft.start;
     const words = text.slice(Math.max(sentences[draft.sentence]?.start ?? 0, at - REACH), at);
-    if (isMeasured && !SETS_AIM.test(words)) draft.kind = saysEstimate(words) ? 'estimate' : 'actual';
+    if (isMeasured && !OF_PLANS.test(words)) draft.kind = saysEstimate(words) ? 'estimate' : 'actual';
   }
 };
 

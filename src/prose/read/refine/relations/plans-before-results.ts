@@ -3,7 +3,7 @@
 
 import { type Draft, isResult, type Step, withoutScale } from '../../site.ts';
 import { clauseBefore } from '../../text/clause.ts';
-import { nameWords } from '../../text/normalise.ts';
+import { nameWords } from '../../text/word-keys.ts';
 
 const WHO = '(?:(?:HĐND |UBND )?(?:tỉnh|huyện|thành phố|thị xã|xã)|HĐND|UBND|trung ương|TW|cấp trên)';
 const HEDGE = '(?:(?:là|hơn|trên|gần|khoảng|ít nhất) )*';

@@ -1,8 +1,8 @@
 // Comparisons of something that their sentence has no figure for. Beside its measure they would be false, so they are
 // listed as unread.
 import { type Draft, type DraftRelation, isResult, type Prose, type Step } from '../../site.ts';
-import { nameWords } from '../../text/normalise.ts';
 import type { Spanned } from '../../text/spans.ts';
+import { nameWords } from '../../text/word-keys.ts';
 
 export function leaveUnread(
   draft: Draft,
