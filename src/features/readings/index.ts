@@ -24,6 +24,7 @@ export {
   isBeyondRevision,
   isCertainLink,
   isGrowthFigure,
+  isNotChosen,
   listFacts,
   listSideFigures,
   measuredName,
@@ -39,6 +40,7 @@ export { readScanAtOnce } from './scans/read-at-once.ts';
 export { readWaitingScans } from './scans/read-scans.ts';
 export { makeSuggester } from './suggestions.ts';
 export const readings = slice({ name: 'readings', contract, verbs, stepped, prepare: prepareReading });
+export { matchMeasures } from './verbs/commit/matches.ts';
 export { commitReading } from './verbs/commit-reading.ts';
 export { declineAdjustedPlan, saveDecisions } from './verbs/decisions.ts';
 export { getWholeReading } from './verbs/get-reading.ts';

@@ -2,13 +2,25 @@
 import { decimal } from '../../../kernel/decimal.ts';
 import { convertMeasure } from '../../../kernel/measure.ts';
 import { isRoundingOf } from '../../../kernel/rounding.ts';
-import { completes } from '../../../kernel/running-totals.ts';
 import type { DocumentFigure } from '../../document-figures/contract.ts';
+import type { MeasureFact } from '../contract.ts';
 
 export type Dated = Pick<
   DocumentFigure,
   'value' | 'unit' | 'qualifier' | 'approx' | 'kind' | 'period' | 'issuedOn'
 > & { source: { text?: string | null }; countedTo?: string | null | undefined };
+
+type InPeriod = { fact: MeasureFact; period: string };
+
+/** A day is dropped when the user gives the figure another period. */
+export const cutOffOf = ({ fact, period }: InPeriod): string | null =>
+  fact.countedTo?.startsWith(`${period}-`) ? fact.countedTo : null;
+
+export const datedOf = ({ fact, period }: InPeriod, issuedOn: string | null): Dated => {
+  const { value = null, unit = null, qualifier = null, approx = null, measureKind: kind } = fact;
+  const countedTo = cutOffOf({ fact, period });
+  return { value, unit, qualifier, approx, kind, period, issuedOn, countedTo, source: fact };
+};
 
 /** An estimate in an article without a date was made before the last day of its year. */
 const latestDay = ({ issuedOn, kind, period, source }: Dated): string | null =>
@@ -92,13 +104,3 @@ const roundsByScale = (own: Dated, known: Dated): boolean => {
 
 export const rounds = (own: Dated, known: Dated): boolean =>
   (own.qualifier ?? own.approx) === null ? roundsByScale(own, known) : isRoundingOf(own, known);
-
-/** Whether a figure stays the result of its period when a later one is saved. */
-export const outlasts = (known: Dated, later: Dated): boolean =>
-  rounds(later, known) ||
-  completes(known, later) ||
-  (known.kind === 'actual' &&
-    !completes(later, known) &&
-    later.kind === 'estimate' &&
-    !revises(later, known) &&
-    !followsUndated(later, known));

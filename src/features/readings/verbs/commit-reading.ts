@@ -128,7 +128,11 @@ export const commitReading: Verb<typeof contract.commitReading> = async (ctx, in
   });
   const decided = (input.resolution ? asTargets(read, input.resolution.period, issuedOn) : read).map(decide);
   const { measures, redated } = await dateBySize(ctx, decided, { text: reading.text, rootId: root.id });
-  const subjects = await findSubjects(ctx, input.id, measures, Boolean(input.resolution));
+  const withdrawn = ofKind(notChosen, 'measure').map(decide);
+  const subjects = await findSubjects(ctx, input.id, measures, {
+    isResolution: Boolean(input.resolution),
+    notChosen: withdrawn,
+  });
   const repeated = await followRepeated(ctx, subjects.found, subjects.suggest);
   const found = repeated.found;
   const linked = found.filter(isLinked);
@@ -156,7 +160,7 @@ export const commitReading: Verb<typeof contract.commitReading> = async (ctx, in
       period: fact.period ?? input.period,
     })),
   );
-  await storeWithdrawn(ctx, input.id, paper, ofKind(notChosen, 'measure').map(decide));
+  await storeWithdrawn(ctx, input.id, paper, withdrawn);
   const targets = statedOnce(planned.filter(({ fact }) => !fact.isInTasks));
   const drafted = input.resolution
     ? await draftResolution(ctx, {

@@ -10,7 +10,16 @@ import {
   isTooFarToRevise,
   SURE,
 } from '../../readings/rules.ts';
-import { accept, ask, type Drafted, leaveOut, type Papers, withdraw } from './answers.ts';
+import {
+  accept,
+  ask,
+  type Decision,
+  type Drafted,
+  leaveOut,
+  linkSide,
+  type Papers,
+  withdraw,
+} from './answers.ts';
 import { extentIn, type Figure, isInPlay, isPlan, toStated } from './paper.ts';
 import { inUnit, isSameFigure } from './same-figure.ts';
 
@@ -24,21 +33,48 @@ type Side = 'older' | 'newer';
 /** `alike`: for each side, its figure and those that other documents state with the same value. */
 type Pair = Record<Side, Figure> & { alike: Record<Side, Figure[]> };
 
-/** Each value with the one stated before it in the same group; documents that repeat a value add no pair. */
+/** The figures of one value. "7,8" may round both 7,76 and 7,78, so each must agree with all the others. */
+const groupByValue = (cell: readonly Figure[]): Figure[][] => {
+  const values: Figure[][] = [];
+  const read = new Set<string>();
+  for (const figure of cell) {
+    const alike = values.find((same) => same.every(({ fact }) => isSameFigure(fact, figure.fact)));
+    // Two values within one document are a question of their own.
+    if (alike) alike.push(figure);
+    else if (!read.has(figure.readingId)) values.push([figure]);
+    read.add(figure.readingId);
+  }
+  return values;
+};
+
+const digitsOf = ({ fact }: Figure): number => decimal(fact.value ?? 0).precision();
+
+const mostExact = (alike: readonly Figure[]): Figure =>
+  (alike.some(isInPlay) ? alike.filter(isInPlay) : alike).reduce((a, b) =>
+    digitsOf(b) > digitsOf(a) ? b : a,
+  );
+
+/** Each value with the one before it. Where that was rejected, also with the one that remained. */
 const listPairs = (figures: readonly Figure[], groupOf: (figure: Figure) => string): Pair[] =>
   [...Map.groupBy(figures, groupOf).values()].flatMap((cell) => {
-    const byPaper = [...new Map(cell.toReversed().map((one) => [one.readingId, one])).values()].reverse();
-    const values: Figure[][] = [];
-    for (const figure of byPaper) {
-      const alike = values.find((same) => isSameFigure(firstOf(same).fact, figure.fact));
-      if (alike) alike.push(figure);
-      else values.push([figure]);
-    }
-    return values.slice(1).map((newer, i) => {
-      const older = itemAt(values, i);
-      return { older: firstOf(older), newer: firstOf(newer), alike: { older, newer } };
+    const values = groupByValue(cell);
+    return values.flatMap((newer, i) => {
+      const before = values.slice(0, i);
+      const remaining = before.findLastIndex((one) => one.some(isInPlay));
+      return before
+        .slice(Math.max(0, remaining))
+        .map((older) => ({ older: mostExact(older), newer: mostExact(newer), alike: { older, newer } }));
     });
   });
+
+const isOpen = ({ older, newer }: Pair): boolean => isInPlay(older) && isInPlay(newer);
+
+/** One figure was rejected for the other, and not for a third. */
+const isAnswered = (papers: Papers, { older, newer }: Pair): boolean =>
+  [older, newer].some(
+    (one) =>
+      isInPlay(one) && (one.state.status === 'accepted' || papers.get(one.readingId)?.status === 'saved'),
+  );
 
 const isFarApart = ({ older: { fact: older }, newer: { fact: newer, isDisputed } }: Pair): boolean => {
   if (isDisputed) return true;
@@ -124,47 +160,71 @@ const listWaitingSides = (papers: Papers, pair: Pair): Side[] => {
   return isRevised && !isFarApart(pair) ? ['older'] : ['older', 'newer'];
 };
 
+/**
+ * The rejected value where a document states it as the other kind or beside another figure, and the comparisons that
+ * its documents state without it.
+ */
+const rejectRepeats = (papers: Papers, pair: Pair, rejected: Side): Decision[] => {
+  const { fact, subject, period } = pair[rejected];
+  const listed = new Set([...pair.alike.older, ...pair.alike.newer]);
+  const isRepeat = (one: Figure) =>
+    (one.fact.value ?? one.fact.valueMin)
+      ? inUnit(one.fact.value, one.fact.unit, fact.unit) === fact.value
+      : pair.alike[rejected].some(({ readingId }) => readingId === one.readingId);
+  return [...papers.values()]
+    .flatMap(({ figures, sides = [] }) => [...figures, ...sides])
+    .filter((one) => one.subject === subject && one.period.code === period.code && one.isOwn && !isPlan(one))
+    .filter((one) => !listed.has(one) && isRepeat(one))
+    .map((one) => (one.form ? linkSide(one, { form: one.form, indicatorId: null }) : withdraw(one)));
+};
+
+/** The other figure is withdrawn: in use with its document, it would be a second result of the year. */
+const decideFor = (papers: Papers, pairs: readonly Pair[], chosen: Side): Decision[] => {
+  const decisions = pairs.flatMap((pair) => {
+    const { older, newer } = pair.alike;
+    const totals =
+      chosen === 'older'
+        ? [...older.map((one) => accept(one, overSaved(papers, newer))), ...newer.map(withdraw)]
+        : [...older.map(withdraw), ...newer.map((one) => accept(one, linkDespiteOlder(pair)))];
+    const parts = (side: Side) =>
+      listParts(papers, pair, side).map((one) => (side === chosen ? accept(one) : withdraw(one)));
+    return [...totals, ...parts('older'), ...parts('newer')];
+  });
+  const repeats = pairs.flatMap((pair) =>
+    rejectRepeats(papers, pair, chosen === 'older' ? 'newer' : 'older'),
+  );
+  const byFact = Map.groupBy([...decisions, ...repeats], ({ readingId, factId }) => `${readingId} ${factId}`);
+  return [...byFact.values()].map(firstOf);
+};
+
 /** One question for two documents, for any number of differing figures. */
 export const askTwoPapers = (papers: Papers, figures: readonly Figure[]): Drafted[] => {
   const byPapers = Map.groupBy(
     differingPairs(papers, figures),
-    ({ older, newer }) => `${older.readingId} ${newer.readingId}`,
+    ({ older, newer }) => `${older.readingId}-${newer.readingId}`,
   );
-  return [...byPapers].flatMap(([key, pairs]) => {
-    // The other figure is withdrawn: in use with its document, it would be a second result of the year.
+  return [...byPapers].flatMap(([key, all]) => {
+    const isSettled = !all.some(isOpen);
+    const pairs = all.filter((pair) => (isSettled ? isAnswered(papers, pair) : isOpen(pair)));
     const use = (chosen: Side) => ({
       id: `use-${chosen}`,
       act: 'use' as const,
       figure: chosen === 'older' ? 0 : 1,
-      decisions: pairs.flatMap((pair) => {
-        const { older, newer } = pair.alike;
-        const totals =
-          chosen === 'older'
-            ? [...older.map((one) => accept(one, overSaved(papers, newer))), ...newer.map(withdraw)]
-            : [...older.map(withdraw), ...newer.map((one) => accept(one, linkDespiteOlder(pair)))];
-        const parts = (side: Side) =>
-          listParts(papers, pair, side).map((one) => (side === chosen ? accept(one) : withdraw(one)));
-        return [...totals, ...parts('older'), ...parts('newer')];
-      }),
+      decisions: decideFor(papers, pairs, chosen),
     });
-    return (
-      ask(
-        papers,
-        {
-          id: `papers-${key.replace(' ', '-')}`,
-          kind: 'two_papers',
-          figures: pairs.flatMap(({ older, newer }) => [older, newer]),
-          waiting: pairs.flatMap((pair) =>
-            listWaitingSides(papers, pair).flatMap((side) => [
-              ...pair.alike[side],
-              ...listParts(papers, pair, side),
-            ]),
-          ),
-          answers: [use('older'), use('newer')],
-        },
-        pairs.every(({ older, newer }) => !isInPlay(older) || !isInPlay(newer)),
-      ) ?? []
-    );
+    const question = {
+      id: `papers-${key}`,
+      kind: 'two_papers' as const,
+      figures: pairs.flatMap(({ older, newer }) => [older, newer]),
+      waiting: pairs.flatMap((pair) =>
+        listWaitingSides(papers, pair).flatMap((side) => [
+          ...pair.alike[side],
+          ...listParts(papers, pair, side),
+        ]),
+      ),
+      answers: [use('older'), use('newer')],
+    };
+    return ask(papers, question, isSettled) ?? [];
   });
 };
 

@@ -10,6 +10,7 @@ import { accept, ask, type Drafted, linkSide, type Papers, setApart } from './an
 import type { Column } from './columns.ts';
 import { certaintyOf } from './guesses.ts';
 import { extentIn, type Figure, isDecided, isInPlay, isPlan, keyOf, toStated } from './paper.ts';
+import { savedResult } from './rate-columns.ts';
 import { inUnit } from './same-figure.ts';
 
 /** Below this probability, a target that has a result is not asked about. */
@@ -68,7 +69,7 @@ const isDecisive = (
   // Once the earlier document is saved, no guess that is far from its result is linked.
   const isFar = !!known?.fact.value && !isSmallRevision(figure.fact, known.fact.value, known.fact.unit ?? '');
   if (isLinked ? probability >= CERTAIN_LINK && !isFar : figure.subject !== null) return false;
-  if (!known) return isLinked || column.row?.result?.period !== String(year);
+  if (!known) return isLinked || savedResult(column)?.period !== String(year);
   return (
     probability >= LEAST_TO_ASK &&
     (isLinked || !isRuledOut(figure, known, column)) &&

@@ -60,7 +60,9 @@ export const askQuestions = (papers: readonly Paper[], columns: readonly Column[
       // question of its own.
       const shown = ['place', 'year'].includes(one.question.kind) ? [] : one.question.figures;
       const keys = shown.map(({ readingId, factId }) => `${readingId} ${factId}`);
-      if (keys.length > 0 && keys.every((key) => taken.has(key))) continue;
+      // Of three values, the one that was chosen over the second is still compared with the third.
+      const isRepeated = one.question.kind !== 'two_papers' && keys.every((key) => taken.has(key));
+      if (keys.length > 0 && isRepeated) continue;
       asked.push(one);
       for (const key of [...keys, ...one.held.map(keyOf)]) taken.add(key);
     }
@@ -81,7 +83,13 @@ export const askQuestions = (papers: readonly Paper[], columns: readonly Column[
     papers.flatMap(({ figures }) => figures.filter(({ isOwn }) => isOwn)),
     year,
   );
-  take(askTwoPapers(byId, known.filter(isFree)));
+  const waiting = new Set(asked.flatMap((one) => one.held.map(keyOf)));
+  take(
+    askTwoPapers(
+      byId,
+      known.filter((one) => !waiting.has(keyOf(one))),
+    ),
+  );
   take(askFalls(byId, known.filter(isFree)));
   const doubtful = drafts.flatMap((paper) => {
     const open = paper.figures.filter((one) => isFree(one) && one.fact.confidence < SURE && !one.repeatsPlan);

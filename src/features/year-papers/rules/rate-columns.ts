@@ -1,33 +1,17 @@
 // The result of the year from all documents: the latest figure of each target, rated against its plan.
 import { decimal } from '../../../kernel/decimal.ts';
+import { isIncomplete } from '../../../kernel/figures.ts';
 import { hedgeNote, notedSide } from '../../../kernel/hedges.ts';
 import { DEFAULT_EDGES, type Edge, rateWhole } from '../../assessments/rules.ts';
-import { outlasts } from '../../readings/rules.ts';
 import type { YearColumn } from '../contract.ts';
 import type { Column } from './columns.ts';
 import { extentIn, type Figure, isPlan, toStated } from './paper.ts';
 import { inUnit } from './same-figure.ts';
-
-/** With the day of its document, and whether that is saved. */
-type Filed = Figure & { issuedOn: string | null; isSaved: boolean };
-
-const datedOf = ({ fact, period, issuedOn }: Filed) => {
-  const { value = null, unit = null, qualifier = null, approx = null, measureKind: kind } = fact;
-  const { countedTo } = fact;
-  return { value, unit, qualifier, approx, kind, period: period.code, issuedOn, countedTo, source: fact };
-};
-
-/** The figure that saving in this order leaves as the result. */
-const currentOf = (figures: readonly Filed[]): Filed | undefined =>
-  figures.reduce<Filed | undefined>(
-    (known, later) =>
-      known && !later.state.isPreferred && outlasts(datedOf(known), datedOf(later)) ? known : later,
-    undefined,
-  );
+import { type Filed, findStoredResult } from './stored-result.ts';
 
 /** For parts of the year, the one that reaches furthest. */
 const newestOf = (figures: readonly Filed[], year: number): { figure: Filed; isWhole: boolean } | null => {
-  const whole = currentOf(figures.filter((one) => extentIn(one, year) === 'full'));
+  const whole = findStoredResult(figures.filter((one) => extentIn(one, year) === 'full'));
   if (whole) return { figure: whole, isWhole: true };
   const parts = figures.filter((one) => extentIn(one, year) === 'part' && one.period.fromMonth === 1);
   const reach = Math.max(...parts.map(({ period }) => period.toMonth));
@@ -35,8 +19,9 @@ const newestOf = (figures: readonly Filed[], year: number): { figure: Filed; isW
   return part ? { figure: part, isWhole: false } : null;
 };
 
-const savedResult = ({ row }: Column): YearColumn['result'] =>
-  row?.result?.value
+/** The scorecard also sums the months so far under the period of the year, which is no result of it. */
+export const savedResult = ({ row }: Column): YearColumn['result'] =>
+  row?.result?.value && !isIncomplete(row.result.madeOf)
     ? {
         value: row.result.value,
         valueMin: null,

@@ -40,7 +40,8 @@ export const isSameFigure = (a: MeasureFact, b: MeasureFact): boolean | null => 
   const allowed = decimal(a.value)
     .abs()
     .times(isRough ? APPROXIMATE : ROUNDED);
-  return difference.lte(allowed) && (isRough || difference.lt(step));
+  // "Khoảng 9.605" has too many digits to stand for 9.618.
+  return difference.lte(allowed) && (isRough ? difference.lte(step) : difference.lt(step));
 };
 
 export type Level = Pick<Stated, 'value' | 'valueMin' | 'valueMax'>;

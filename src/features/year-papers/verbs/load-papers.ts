@@ -13,10 +13,12 @@ import {
   getWholeReading,
   groupByFrame,
   isCertainLink,
+  isNotChosen,
   listDecisions,
   listFacts,
   listSideFigures,
   makeSuggester,
+  matchMeasures,
   periodOfFact,
   placeOfPaper,
   type Suggested,
@@ -37,11 +39,11 @@ import {
   type Paper,
   type Reading,
   withCorrections,
-  withoutBeatenGuesses,
 } from '../rules.ts';
 import { matchTargets } from './match-targets.ts';
 
 export type LoadedPaper = Paper & { reading: Reading };
+type TargetMatcher = ReturnType<typeof matchTargets>;
 type Unit = { id: string; name: string };
 
 /** The indicator selected by the user or suggested; for a target also the one that will be created for it. */
@@ -52,21 +54,32 @@ const proposedFor = ({ suggestions }: Reading, { fact, state }: Figure, isNewToo
   return best && (best.score >= GOOD_SUGGESTION || best.differsFrom) ? best.indicatorId : null;
 };
 
-const preselected = ([best]: readonly Suggested[]): string | null =>
-  best && best.score >= GOOD_SUGGESTION ? best.id : null;
-
 const guessesOf = (found: readonly Pick<Suggested, 'id' | 'probability'>[]) =>
   found.flatMap(({ id, probability }) => (probability ? [{ subject: id, probability }] : []));
 
-/** `targets`: the suggestions among the targets that are not saved yet. */
-const withSubject = (reading: Reading, figure: Figure, targets: readonly Suggested[]): Figure => {
-  const saved = (reading.suggestions[figure.fact.id] ?? []).map((one) => ({ ...one, id: one.indicatorId }));
-  return {
-    ...figure,
-    subject: proposedFor(reading, figure, false) ?? preselected(targets),
-    guesses: guessesOf([...saved, ...targets]),
-    isDisputed: saved[0]?.differsFrom !== undefined,
-  };
+/** Matches the figures of one document as saving does. `match`: suggests among the targets that are not saved yet. */
+const withSubjects = (reading: Reading, figures: readonly Figure[], match: TargetMatcher): Figure[] => {
+  const measures = figures.map((figure) => {
+    const { fact, state, isOwn, period } = figure;
+    const saved = (reading.suggestions[fact.id] ?? []).map((one) => ({ ...one, id: one.indicatorId }));
+    const targets = match(wantedOf(fact));
+    const best = [saved.find(({ why }) => why !== 'new'), targets[0]].find(
+      (one) => one && one.score >= GOOD_SUGGESTION,
+    );
+    const whose = { unitId: isOwn ? '' : (state.unitId ?? fact.place ?? null) };
+    return { figure, fact, state, whose, period: period.code, saved, targets, best };
+  });
+  const rivals = measures.filter(({ state }) => state.status !== 'left_out' || isNotChosen(state));
+  const matches = matchMeasures(rivals, ({ best }) => best && { ...best, indicatorId: best.id });
+  const beaten = new Set(rivals.filter((one) => one.best && !one.state.link && !matches.has(one)));
+  return measures.map((one) => ({
+    ...one.figure,
+    subject:
+      matches.get(one) ??
+      (beaten.has(one) ? null : (proposedFor(reading, one.figure, false) ?? one.best?.id ?? null)),
+    guesses: guessesOf([...one.saved, ...one.targets]),
+    isDisputed: one.saved[0]?.differsFrom !== undefined,
+  }));
 };
 
 const targetOf = (reading: Reading, figure: Figure): string | null =>
@@ -96,7 +109,7 @@ const asStored = (read: readonly Figure[], stored: readonly DocumentFigure[], ro
 };
 
 /** The side figures of a document that belong, or may belong, to an indicator or to a target that is not saved yet. */
-const openSides = async (ctx: Context, match: ReturnType<typeof matchTargets>) => {
+const openSides = async (ctx: Context, match: TargetMatcher) => {
   const suggest = await makeSuggester(ctx.db, []);
   return (figures: readonly Figure[]): Figure[] => {
     const own = figures.filter(({ isOwn }) => isOwn);
@@ -191,10 +204,12 @@ export const loadPapers = async (
   );
   const sidesOf = await openSides(ctx, match);
   const storedByDocument = await listStoredByDocument(ctx, readings);
-  const proposeSubject = (reading: Reading, figure: Figure): Figure =>
-    setsTargets(reading) && isPlan(figure)
-      ? { ...figure, subject: targetOf(reading, figure) }
-      : withSubject(reading, figure, match(wantedOf(figure.fact)));
+  const proposeSubjects = (reading: Reading, read: readonly Figure[]): Figure[] =>
+    withSubjects(reading, read, match).map((figure) =>
+      setsTargets(reading) && isPlan(figure)
+        ? { ...figure, subject: targetOf(reading, figure), guesses: [], isDisputed: false }
+        : figure,
+    );
   return readings.map((reading): LoadedPaper => {
     const read = mustGet(figures, reading.id).filter((one) => setsTargets(reading) || !isPossibleTarget(one));
     const stored = storedByDocument.get(reading.documentId) ?? [];
@@ -204,7 +219,7 @@ export const loadPapers = async (
     const own =
       reading.status === 'saved'
         ? [...asStored(read, stored, root.id), ...added]
-        : withoutBeatenGuesses(read.map((one) => proposeSubject(reading, one)));
+        : proposeSubjects(reading, read);
     const { id, header, fileName, revision, documentId, text } = reading;
     const states = Object.fromEntries(reading.decisions.map(({ factId, state }) => [factId, state]));
     const [main] = reading.status === 'draft' ? groupByFrame({ ...reading, states }, { root, units }) : [];

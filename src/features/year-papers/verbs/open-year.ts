@@ -57,7 +57,7 @@ export const openYear = async (
   const ordered = inOrder(
     loaded.map((paper) => ({
       ...paper,
-      period: paper.reading.header.period,
+      period: paper.reading.header.period ?? String(year),
       startedAt: paper.reading.startedAt,
     })),
   );
@@ -110,14 +110,11 @@ const rateColumns = (
   { year, held, scheme }: Rating,
 ): YearPapers['columns'] => {
   const subjects = new Set(columns.map(({ id }) => id));
-  // Side figures first, so that a figure stated by itself is the later one.
-  const sorted = (['sides', 'figures'] as const).flatMap((which) =>
-    papers.flatMap((paper) =>
-      (paper[which] ?? []).map((figure) => ({
-        figure: { ...figure, issuedOn: paper.issuedOn, isSaved: paper.status === 'saved' },
-        sort: sortFigure(paper, figure, { year, held, subjects }),
-      })),
-    ),
+  const sorted = papers.flatMap((paper) =>
+    [...(paper.sides ?? []), ...paper.figures].map((figure) => ({
+      figure: { ...figure, issuedOn: paper.issuedOn, isSaved: paper.status === 'saved' },
+      sort: sortFigure(paper, figure, { year, held, subjects }),
+    })),
   );
   return columns.map((column) => {
     const here = sorted.filter(({ figure }) => figure.subject === column.id && figure.isOwn);

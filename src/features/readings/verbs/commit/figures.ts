@@ -2,10 +2,9 @@
 import { newId } from '../../../../kernel/ids.ts';
 import type { Context } from '../../../../store/context.ts';
 import { insertFigures, type NewFigure, setWithdrawn } from '../../../document-figures/index.ts';
-import { findWholes, guessIndicatorFields } from '../../rules.ts';
+import { cutOffOf, findWholes, guessIndicatorFields } from '../../rules.ts';
 import { type DecidedCount, ofCounts } from './counts.ts';
 import { type Decided, findSubjects, type WithSubject } from './subjects.ts';
-import { cutOffOf } from './values.ts';
 
 type Paper = { id: string; text: string };
 
@@ -89,7 +88,7 @@ export const storeWithdrawn = async (
     const indicatorId = one.state.notChosen?.indicatorId;
     return { ...one, state: { ...one.state, link: indicatorId ? { to: 'indicator', indicatorId } : null } };
   });
-  const figures = ofMeasures(paper, (await findSubjects(ctx, readingId, linked, false)).found);
+  const figures = ofMeasures(paper, (await findSubjects(ctx, readingId, linked)).found);
   await insertFigures(db, { bodyId: body.id, personId: actor?.personId ?? null, now }, figures);
   await setWithdrawn(db, figures, now);
 };

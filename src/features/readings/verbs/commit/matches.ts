@@ -1,13 +1,12 @@
 // Chooses the measures of one document that get an existing indicator without a decision of the user.
 import { decimal } from '../../../../kernel/decimal.ts';
 import { isRestatementOf } from '../../../document-figures/index.ts';
-import type { MeasureFact, Suggestion } from '../../contract.ts';
+import type { FactState, MeasureFact, Suggestion } from '../../contract.ts';
 import { isPlanned } from '../../proposals.ts';
 import { GOOD_SUGGESTION } from '../../rules.ts';
-import type { Decided } from './subjects.ts';
 
 type Match = Pick<Suggestion, 'indicatorId' | 'score' | 'probability'> & { nameVi?: string };
-type Suggest = (one: Decided) => Match | undefined;
+type Measure = { fact: MeasureFact; state: FactState; whose: { unitId: string | null }; period: string };
 
 export const MOST_REVISED = 0.25;
 /** Of two names that match about as well, that of the figure with a comparison is the main one. */
@@ -29,12 +28,12 @@ const isRevision = (a: MeasureFact, b: MeasureFact): boolean =>
 const RAISED_LOCALLY = /^(?:tổng |phần |số )?thu .*trên địa bàn/iu;
 
 /** "Tổng thu ngân sách 900 tỷ đồng, trong đó thu trên địa bàn 600 tỷ đồng": the total includes transfers from above. */
-const withoutTransfers = <T extends Match & { one: Decided }>(rivals: T[]): T[] => {
+const withoutTransfers = <T extends Match & { one: Measure }>(rivals: T[]): T[] => {
   const local = rivals.filter(
     ({ nameVi = '', one }) => RAISED_LOCALLY.test(nameVi) && RAISED_LOCALLY.test(one.fact.indicator),
   );
   const largest = Math.max(...local.map(({ one }) => Number(one.fact.value)));
-  const includesMore = ({ fact }: Decided) =>
+  const includesMore = ({ fact }: Measure) =>
     /^tổng thu (?!.*địa bàn)/iu.test(fact.indicator) &&
     fact.unit === local[0]?.one.fact.unit &&
     Number(fact.value) > largest * (1 + MOST_REVISED);
@@ -45,7 +44,7 @@ const withoutTransfers = <T extends Match & { one: Decided }>(rivals: T[]): T[] 
 const NEXT_CLAUSE = 60;
 
 /** "Có thêm 7 sản phẩm OCOP (1 sản phẩm 4 sao, [6 sản phẩm 3 sao])": the name of a part can match better than its whole. */
-const withoutParts = <T extends { one: Decided }>(rivals: T[]): T[] => {
+const withoutParts = <T extends { one: Measure }>(rivals: T[]): T[] => {
   const additions = rivals.map(({ one }) => one.fact).filter(({ isAddition }) => isAddition);
   const isPart = ({ isAddition, start, value, relations }: MeasureFact) =>
     !isAddition &&
@@ -56,20 +55,32 @@ const withoutParts = <T extends { one: Decided }>(rivals: T[]): T[] => {
   return rivals.filter(({ one }) => !isPart(one.fact));
 };
 
+/** Above that of any name. */
+const CHOSEN_SCORE = 2;
+
+/** A resolution can give a target several plans, so only a result that a user linked excludes the others. */
+const chosenFor = ({ fact, state: { link } }: Measure): Match | undefined =>
+  link?.to === 'indicator' && !isPlanned(fact)
+    ? { indicatorId: link.indicatorId, score: CHOSEN_SCORE }
+    : undefined;
+
 /**
  * The best matching indicator of each measure. Different figures for the same indicator, period and unit cannot all
  * be right, so only the best match keeps it.
  */
-const matchOnce = (measures: readonly Decided[], suggest: Suggest): Map<Decided, string> => {
+const matchOnce = <T extends Measure>(
+  measures: readonly T[],
+  suggest: (one: T) => Match | undefined,
+): Map<T, string> => {
   const matched = measures.flatMap((one) => {
-    const best = one.state.link ? undefined : suggest(one);
+    const best = one.state.link ? chosenFor(one) : suggest(one);
     return best && best.score >= GOOD_SUGGESTION ? [{ one, ...best }] : [];
   });
   const cells = Map.groupBy(matched, ({ one: { fact, whose, period }, indicatorId }) =>
     [indicatorId, whose.unitId, period, isPlanned(fact)].join('|'),
   );
-  const figureOf = ({ fact }: Decided) => `${fact.value ?? ''}|${fact.valueMin ?? ''}`;
-  const hasFigure = (one: Decided) => figureOf(one) !== '|';
+  const figureOf = ({ fact }: Measure) => `${fact.value ?? ''}|${fact.valueMin ?? ''}`;
+  const hasFigure = (one: Measure) => figureOf(one) !== '|';
   return new Map(
     [...cells.values()].flatMap((cell) => {
       const numbered = withoutParts(withoutTransfers(cell.filter(({ one }) => hasFigure(one))));
@@ -80,6 +91,7 @@ const matchOnce = (measures: readonly Decided[], suggest: Suggest): Map<Decided,
       const best =
         numbered.find(({ one, probability }) => !probability && restates(named.one.fact, one.fact)) ?? named;
       return cell
+        .filter(({ one }) => !one.state.link)
         .filter(
           ({ one, probability }) =>
             !hasFigure(one) ||
@@ -95,11 +107,11 @@ const AMOUNT = /đồng$|USD$|lượt/u;
 const TELLING_DIGITS = 2;
 
 /** An article repeats its main figure in its lead and captions, in words that name no indicator. */
-const withRestatements = (
-  measures: readonly Decided[],
-  matches: Map<Decided, string>,
-): Map<Decided, string> => {
-  const amountOf = ({ fact, whose, period }: Decided): string | null =>
+const withRestatements = <T extends Measure>(
+  measures: readonly T[],
+  matches: Map<T, string>,
+): Map<T, string> => {
+  const amountOf = ({ fact, whose, period }: Measure): string | null =>
     fact.value &&
     AMOUNT.test(fact.unit ?? '') &&
     !fact.text.includes('\t') &&
@@ -120,8 +132,8 @@ const withRestatements = (
  * The cells of a table row measure one thing: last year's follows the indicator that the year's plan has identified.
  * A level does not follow a planned fall.
  */
-const withRowMates = (measures: readonly Decided[], matches: Map<Decided, string>): Map<Decided, string> => {
-  const rowOf = ({ fact, whose }: Decided) =>
+const withRowMates = <T extends Measure>(measures: readonly T[], matches: Map<T, string>): Map<T, string> => {
+  const rowOf = ({ fact, whose }: Measure) =>
     [fact.start, fact.indicator, fact.unit, fact.change === 'to', whose.unitId].join('|');
   const rows = new Map([...matches].map(([one, id]) => [rowOf(one), id]));
   const mates = measures.flatMap((one) => {
@@ -131,5 +143,7 @@ const withRowMates = (measures: readonly Decided[], matches: Map<Decided, string
   return new Map([...mates, ...matches]);
 };
 
-export const matchMeasures = (measures: readonly Decided[], suggest: Suggest): Map<Decided, string> =>
-  withRowMates(measures, withRestatements(measures, matchOnce(measures, suggest)));
+export const matchMeasures = <T extends Measure>(
+  measures: readonly T[],
+  suggest: (one: T) => Match | undefined,
+): Map<T, string> => withRowMates(measures, withRestatements(measures, matchOnce(measures, suggest)));

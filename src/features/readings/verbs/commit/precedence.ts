@@ -1,45 +1,18 @@
-// Decides between the results of a document and those already stored for the same period, by the dates of the
-// documents and not by the order of saving.
+// Chooses which results of a document become values, given those already stored for the same period.
 import type { Vintage } from '../../../../kernel/figures.ts';
 import { REVISION_NOTE } from '../../../../kernel/hedges.ts';
-import { completes } from '../../../../kernel/running-totals.ts';
 import type { Context } from '../../../../store/context.ts';
-import { isRoundingOf, listFigures } from '../../../document-figures/index.ts';
+import { listFigures } from '../../../document-figures/index.ts';
 import { SEES_ALL } from '../../../documents/index.ts';
 import { selectValues } from '../../../indicators/index.ts';
 import { listDocumentDates } from '../../queries/saved-documents.ts';
-import {
-  type Dated,
-  followsUndated,
-  isNewer,
-  revises,
-  revisesGrowth,
-  rounds,
-} from '../../rules/revisions.ts';
-import { isComputed, isGrowthFigure } from '../../rules.ts';
+import { type Dated, datedOf, isComputed, isGrowthFigure, judgeResult } from '../../rules.ts';
 import type { Linked } from './subjects.ts';
-import { cutOffOf, type FigureToStore, toStore } from './values.ts';
+import { type FigureToStore, toStore } from './values.ts';
 
 type Known = Dated & { cell: string; savedAt: string; note?: string | null };
-/** With what a side figure adds. `keepsKind`: as an estimate, it revises no result but a close growth of the GRDP. */
+/** With what a side figure adds. */
 type Result = Linked & { note?: string | undefined; keepsKind?: boolean };
-
-export const datedOf = (
-  { fact, period }: Pick<Linked, 'fact' | 'period'>,
-  issuedOn: string | null,
-): Dated => {
-  const { value = null, unit = null, qualifier = null, approx = null, measureKind: kind } = fact;
-  const countedTo = cutOffOf({ fact, period });
-  return { value, unit, qualifier, approx, kind, period, issuedOn, countedTo, source: fact };
-};
-
-/** An estimate and a result are stored side by side, so otherwise only figures of the same kind compete. */
-const replaces = (known: Dated, own: Dated): boolean =>
-  (known.kind === own.kind ? isNewer(known, own) : revises(known, own)) && !isRoundingOf(known, own);
-
-/** Where the dates do not decide, a figure that was saved later has taken its place. */
-const hasFollowed = (later: Dated, own: Dated): boolean =>
-  !isNewer(own, later) && !rounds(later, own) && (later.kind === own.kind || followsUndated(later, own));
 
 /** `savedAt`: of a document that is saved already. */
 export type Saving = { documentId: string; issuedOn: string | null; vintage: Vintage; savedAt?: string };
@@ -85,35 +58,22 @@ export const chooseValues = async (
   { documentId, issuedOn, vintage, savedAt }: Saving,
 ): Promise<{ values: FigureToStore[]; superseded: string[] }> => {
   const byCell = Map.groupBy(await listKnown(ctx, results, documentId), ({ cell }) => cell);
-  const isLater = (other: Known) => savedAt !== undefined && other.savedAt > savedAt;
   const values: FigureToStore[] = [];
   const superseded: string[] = [];
   for (const one of results) {
-    const own = datedOf(one, issuedOn);
     const known = byCell.get([one.subjectId, one.whose.unitId, one.period].join()) ?? [];
-    const actuals = known.filter(({ kind }) => kind === 'actual');
-    // A stated growth precedes a computed one of any date.
-    const rivals =
-      isGrowthFigure(one.fact) && !isComputed(one) ? known.filter((other) => !isComputed(other)) : known;
+    const outcome = judgeResult(
+      {
+        ...datedOf(one, issuedOn),
+        isStatedGrowth: isGrowthFigure(one.fact) && !isComputed(one),
+        isChosen: vintage === 'final' || one.state.isPreferred === true,
+        keepsKind: one.keepsKind === true,
+      },
+      known.map((other) => ({ ...other, isSavedLater: savedAt !== undefined && other.savedAt > savedAt })),
+    );
     const figure = { ...toStore(one, documentId), note: one.note };
-    const isChosen = vintage === 'final' || one.state.isPreferred === true;
-    const isReplacedBy = (other: Known) =>
-      completes(other, own) ||
-      (!completes(own, other) && (replaces(other, own) || (isLater(other) && hasFollowed(other, own))));
-    // An estimate that returns to the figure of a result still replaces the revision between them.
-    const isOutdated = (result: Known) =>
-      revises(own, result) ||
-      completes(own, result) ||
-      known.some((other) => own.kind === 'estimate' && revises(other, result) && isNewer(own, other)) ||
-      (!isLater(result) && followsUndated(own, result));
-    if (rivals.some((other) => rounds(own, other) || (!isChosen && isReplacedBy(other))))
-      superseded.push(one.fact.id);
-    // The scorecard prefers any result to an estimate, so the revision takes the place of the result.
-    else if (
-      (!one.keepsKind || actuals.every((other) => revisesGrowth(own, other))) &&
-      actuals.length > 0 &&
-      actuals.every(isOutdated)
-    )
+    if (outcome === 'superseded') superseded.push(one.fact.id);
+    else if (outcome === 'revision')
       values.push({ ...figure, kind: 'actual', note: [one.note, REVISION_NOTE].filter(Boolean).join('. ') });
     else values.push(figure);
   }

@@ -1,6 +1,5 @@
 // Values that a document states only as the side figure of a measure.
 
-import { decimal } from '../../../../kernel/decimal.ts';
 import { isResultKind } from '../../../../kernel/measure-kinds.ts';
 import type { Context } from '../../../../store/context.ts';
 import { type DocumentFigure, listFigures } from '../../../document-figures/index.ts';
@@ -8,53 +7,24 @@ import { SEES_ALL } from '../../../documents/index.ts';
 import { listBestValues, selectIndicators, type Value } from '../../../indicators/index.ts';
 import type { SideForm } from '../../contract.ts';
 import { isPlanned } from '../../proposals.ts';
-import { type Dated, revisesGrowth, rounds } from '../../rules/revisions.ts';
 import {
+  datedOf,
   isCertainLink,
-  isComputed,
-  isGrowthFigure,
+  isOtherShare,
   learnedNames,
   listSideFigures,
   type SideFigure,
+  sideGivesWay,
   wantedOf,
+  yieldsToSide,
 } from '../../rules.ts';
 import { makeSuggester, type Suggester } from '../../suggestions.ts';
-import { chooseValues, datedOf, type Saving } from './precedence.ts';
+import { chooseValues, type Saving } from './precedence.ts';
 import type { WithSubject } from './subjects.ts';
 import { type FigureToStore, isEntered } from './values.ts';
 
 export const hasNumber = ({ value, valueMin }: Pick<SideFigure, 'value' | 'valueMin'>): boolean =>
   (value ?? valueMin) != null;
-
-/**
- * A document without a date counts as newer than those written before the last days of the year. An estimate without a
- * date gives way to whatever is saved after it, and a result to a document of the next year.
- */
-const isOutdated = (figure: DocumentFigure, issuedOn: string | null): boolean =>
-  figure.issuedOn === null
-    ? figure.kind === 'estimate' || (issuedOn ?? '') > `${figure.period}-12-31`
-    : figure.issuedOn < (issuedOn ?? `${figure.period}-12-20`);
-
-/** In points. */
-const MOST_ROUNDED = 0.5;
-const HEDGED = /(?:hơn|trên|gần|khoảng) (\d+) ?%/gu;
-
-/** "Tăng hơn 8%" in a later article only repeats the 8,02% of a report. */
-const isRounding = ({ value, text }: SideFigure, known: string | null | undefined): boolean =>
-  value != null &&
-  known != null &&
-  decimal(known).minus(value).abs().lt(MOST_ROUNDED) &&
-  [...text.matchAll(HEDGED)].some(([, size = '']) => decimal(value).abs().eq(size));
-
-/** In points. */
-const MOST_REVISED_SHARE = 20;
-
-/** "Xử lý 5/9 vụ án" in a later report does not revise a clearance rate of 91%. */
-const isOtherShare = ({ form, value }: SideFigure, known: string | null | undefined): boolean =>
-  form === 'share' &&
-  value != null &&
-  known != null &&
-  decimal(known).minus(value).abs().gt(MOST_REVISED_SHARE);
 
 export type Side = { of: WithSubject; side: SideFigure };
 export type SideLink = { factId: string; form: SideForm; indicatorId: string; value: Value };
@@ -121,19 +91,15 @@ export const sideValues = async (
   const earlier = await listFigures(db, SEES_ALL, { subjectIds: ids });
   const cellOf = ({ subjectId, whose, period }: WithSubject) => [subjectId, whose.unitId, period].join();
   const byCell = Map.groupBy(matched, cellOf);
-  // "Tăng trên 13%" gives way to the 13,28% beside an amount, and so does an undated 13,25% of the GRDP.
-  const refines = (own: Dated, known: DocumentFigure) =>
-    rounds(known, own) ||
-    (!own.issuedOn && !known.issuedOn && own.value !== known.value && revisesGrowth(own, known));
-  const isRefined = (figure: DocumentFigure) =>
+  const yieldsToSides = (figure: DocumentFigure) =>
     byCell
       .get([figure.subjectId, figure.orgUnit?.id, figure.period].join())
-      ?.some((one) => !isComputed(one.fact) && refines(datedOf(one, saving.issuedOn), figure));
+      ?.some((one) => yieldsToSide(figure, one.fact, datedOf(one, saving.issuedOn)));
   const taken = new Set([
     ...measures.filter((one) => isOwnResult(one) && hasNumber(one.fact)).map(cellOf),
     ...earlier
       .filter((figure) => isResultKind(figure.kind) && hasNumber(figure))
-      .filter((figure) => !isOutdated(figure, saving.issuedOn) && !isRefined(figure))
+      .filter((figure) => !yieldsToSides(figure))
       .map(({ subjectId, orgUnit, period }) => [subjectId, orgUnit?.id, period].join()),
   ]);
   const periods = [...new Set(matched.map(({ period }) => period))];
@@ -147,7 +113,7 @@ export const sideValues = async (
     if (saving.savedAt && isEntered(known)) return true;
     // Another figure of the document is the better match.
     if (known.source?.documentId === saving.documentId) return !starts.has(known.source.start);
-    return isRounding(side, known.value) || (isComputed(side) && isGrowthFigure(side) && !isComputed(known));
+    return sideGivesWay(side, known);
   };
   const open = matched.flatMap((one) => {
     const indicator = entered.find(({ id }) => id === one.subjectId);

@@ -95,11 +95,14 @@ export const aimOf = ({ fact, whose, period }: Decided): string => {
   return JSON.stringify([meaning.words || name, meaning.isGrowth, unit, value, period, whose]);
 };
 
+/** `notChosen`: figures that gave way to another document's. A worse match must not take their indicator. */
+type Options = { isResolution?: boolean; notChosen?: readonly Decided[] };
+
 export const findSubjects = async (
   ctx: Context,
   readingId: string,
   measures: readonly Decided[],
-  isResolution: boolean,
+  { isResolution = false, notChosen = [] }: Options = {},
 ): Promise<{ found: WithSubject[]; newIndicators: number; suggest: Suggester }> => {
   const suggest = await makeSuggester(
     ctx.db,
@@ -107,7 +110,7 @@ export const findSubjects = async (
   );
   const root = await getRootUnit(ctx.db);
   const matches = matchMeasures(
-    measures,
+    [...measures, ...notChosen],
     ({ fact, whose }) => suggest(wantedFor(fact, whose.unitId === root.id))[0],
   );
   const destinations = measures.map((one) =>

@@ -11,6 +11,7 @@ import type { Context } from '../../../../store/context.ts';
 import type { DocumentFigure } from '../../../document-figures/index.ts';
 import { type Indicator, reportValues, type Value, type ValueEntry } from '../../../indicators/index.ts';
 import type { CommitResult } from '../../contract.ts';
+import { cutOffOf } from '../../rules.ts';
 import type { Linked } from './subjects.ts';
 
 type Saved = Pick<CommitResult, 'values' | 'errors'>;
@@ -38,10 +39,6 @@ export type FigureToStore = Pick<
 
 /** Typed or imported, not read from a place in a document. */
 export const isEntered = ({ value, source }: Value): boolean => value !== null && source?.start == null;
-
-/** A day is dropped when the user gives the figure another period. */
-export const cutOffOf = ({ fact, period }: Pick<Linked, 'fact' | 'period'>): string | null =>
-  fact.countedTo?.startsWith(`${period}-`) ? fact.countedTo : null;
 
 export const toStore = (
   one: Pick<Linked, 'fact' | 'period' | 'indicator' | 'whose'>,

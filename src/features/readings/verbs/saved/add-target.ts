@@ -36,7 +36,9 @@ const linkPlan = async (ctx: Context, figure: DocumentFigure): Promise<Linked> =
     unitId: orgUnit.id,
     ...(indicator && { link: { to: 'indicator', indicatorId: indicator.id } }),
   };
-  const plan = firstOf((await findSubjects(ctx, newId(), [{ ...toDecided(figure), state }], true)).found);
+  const plan = firstOf(
+    (await findSubjects(ctx, newId(), [{ ...toDecided(figure), state }], { isResolution: true })).found,
+  );
   if (isLinked(plan)) return plan;
   throw ruleBroken('unit_missing', {
     vi: 'Số này chưa có đơn vị tính; hãy bấm “Sửa” để ghi thêm',
