@@ -105,6 +105,8 @@ export const YearResult = StatedValue.extend({
   isOutdated: z.literal(true).optional(),
   /** Set where it was estimated before the last two months of the year, which later documents report on. */
   isForecast: z.literal(true).optional(),
+  /** A different figure of another document, where no date tells which of the two is newer. */
+  rival: z.object({ value: DecimalString, unit: z.string(), source: SourceRef }).optional(),
   /** The change on last year that its target states beside the amount: "5.000 tỷ đồng, [tăng 10%]". */
   plannedChange: MeasureRelation.optional(),
 });

@@ -1,17 +1,19 @@
 // Figures of different documents that cannot both be true get a reminder, and those that can do not.
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { contract as announcements } from '../../src/features/announcements/contract.ts';
 import { listTodos, plainText } from '../../src/features/announcements/rules.ts';
+import { contract as documents } from '../../src/features/documents/contract.ts';
 import { openSharedApp } from '../harness/index.ts';
-import { acceptAll, adoptTargets, composeDraft } from '../harness/read-documents.ts';
+import { acceptAll, adoptTargets, composeDraft, must } from '../harness/read-documents.ts';
 
 const { newWorld } = await openSharedApp();
 
 const article = (text: string, day = '') => `Kết quả năm 2024\n${day}\n${text}`;
 
-const draftOf = async (targets: readonly string[], documents: readonly string[]) => {
+const draftOf = async (targets: readonly string[], texts: readonly string[]) => {
   const world = await newWorld();
   await adoptTargets(world, targets);
-  for (const document of documents) await acceptAll(world, document);
+  for (const text of texts) await acceptAll(world, text);
   const { content } = await composeDraft(world);
   return { text: plainText(content), prompts: listTodos(content).map(({ prompt }) => prompt) };
 };
@@ -109,4 +111,69 @@ it('takes no standing area for what last year planted', async () => {
   );
   expect(text).toContain('503 ha');
   expect(text).not.toContain('58,5%');
+});
+
+describe('two figures of one result', () => {
+  const UNSURE = 'Không rõ số nào mới hơn';
+  const exported = (amount: string, day = '') => article(`Kim ngạch xuất khẩu ${amount} triệu USD.`, day);
+  const remindersOf = async (texts: readonly string[]) =>
+    about((await draftOf(['Kim ngạch xuất khẩu đạt 900 triệu USD'], texts)).prompts, UNSURE);
+
+  it('are both quoted where only the order of saving chose one', async () => {
+    expect(await remindersOf([exported('đạt 951'), exported('đạt 948')])).toEqual([
+      `“Kim ngạch xuất khẩu”: bài dùng 948 triệu USD, còn văn bản “Kết quả năm 2024” nêu 951 triệu USD. ${UNSURE}; kiểm tra rồi giữ một số`,
+    ]);
+  });
+
+  it.each([
+    ['one has no date', exported('đạt 951', '20/12/2024'), exported('đạt 912'), 1],
+    ['both have the same date', exported('đạt 951', '20/12/2024'), exported('đạt 912', '20/12/2024'), 1],
+    ['a result is far from an estimate', exported('ước đạt 951', '29/12/2024'), exported('đạt 812'), 1],
+    ['their dates decide', exported('đạt 951', '20/12/2024'), exported('đạt 912', '28/12/2024'), 0],
+    ['one is a forecast', exported('ước đạt 951', '05/10/2024'), exported('ước đạt 812'), 0],
+    ['a result is near an estimate', exported('ước đạt 951', '05/12/2024'), exported('đạt 938'), 0],
+    ['January settles an estimate', exported('ước đạt 951'), exported('đạt 812', '06/01/2025'), 0],
+    ['one is rounded', exported('đạt 950'), exported('đạt 948'), 0],
+  ])('are judged by their dates and kinds where %s', async (_, first, second, count) => {
+    expect(await remindersOf([first, second])).toHaveLength(count);
+  });
+
+  it('are not quoted from a document that was restricted after the snapshot', async () => {
+    const world = await newWorld();
+    await adoptTargets(world, ['Kim ngạch xuất khẩu đạt 900 triệu USD']);
+    const { documentId: id } = await acceptAll(world, exported('đạt 951'));
+    await acceptAll(world, exported('đạt 912'));
+    const { content, conference } = await composeDraft(world);
+    expect(
+      about(
+        listTodos(content).map(({ prompt }) => prompt),
+        '951',
+      ),
+    ).toHaveLength(1);
+    const { type, title, revision } = must(await world.call('nga', documents.getDocument, { id }));
+    const restricted = {
+      id,
+      type,
+      title,
+      confidentiality: 'restricted',
+      expectedRevision: revision,
+    } as const;
+    must(await world.call('nga', documents.updateDocument, restricted));
+    const again = must(
+      await world.call('nga', announcements.composeAnnouncement, { conferenceId: conference?.id }),
+    );
+    expect(JSON.stringify(again.content)).toMatch(/^(?!.*951 triệu).*912/u);
+  });
+
+  it('are quoted for a result without a target, and for the count of targets met', async () => {
+    const stated = (met: number, firms: string) =>
+      article(
+        `Có ${met}/18 chỉ tiêu đạt và vượt kế hoạch. Toàn tỉnh có ${firms} doanh nghiệp thành lập mới, tăng 3%.`,
+      );
+    const reminders = await remindersOf([stated(17, '1.872'), stated(3, '1.741')]);
+    expect(reminders.map((one) => one.match(/(?<=dùng |nêu )[\d.]+/g))).toEqual([
+      ['3', '17'],
+      ['1.741', '1.872'],
+    ]);
+  });
 });

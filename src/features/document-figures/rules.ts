@@ -13,6 +13,7 @@ import { isCount } from './rules/count-subjects.ts';
 import { findQuotedParts, findTooSmall } from './rules/flows.ts';
 import { isOneOrganisation } from './rules/organisations.ts';
 import { findOutliers } from './rules/outliers.ts';
+import { findRival } from './rules/rivals.ts';
 import { indexAsGrowth, isTableRow, preferSentence, withUsualDecimals } from './rules/table-rows.ts';
 
 export { isRoundingOf };
@@ -254,6 +255,7 @@ export const chooseYearResults = (
         value !== null &&
         (isOfficial || stated.some((one) => one.source.documentId === source.documentId)),
     );
+    const rival = findRival(newest, ofPeriod);
     const result: YearResult = {
       subjectId,
       targetId: targetOf(subjectId),
@@ -292,6 +294,7 @@ export const chooseYearResults = (
       mentions: new Set(
         all.filter((one) => one.period.startsWith(period)).map(({ source }) => source.documentId),
       ).size,
+      ...(rival && { rival }),
       ...(plausible.length === 0 && { isOutlier: true as const }),
       ...(period.length === 4 &&
         isReviewed &&

@@ -12,6 +12,7 @@ import { exceedsTotal, KNOWN_TOTALS } from './known-totals.ts';
 import type { Position } from './order.ts';
 import { asAmount, asGrowth } from './related-targets.ts';
 import type { ResultWriter } from './result-writer.ts';
+import { rivalFigures } from './rival-figures.ts';
 
 const SUMS = KNOWN_TOTALS.map(({ total, summands }) => [total, ...summands]);
 
@@ -84,5 +85,6 @@ export const conflictingFigures = (writer: ResultWriter, area: Position['area'])
   const measures = writer.results
     .filter(({ isComposed, position }) => isComposed && position.area === area)
     .map(({ measure }) => measure);
-  return [...listExceededTotals(measures), ...listSecondGrowths(writer, measures)].map(todo);
+  const prompts = [...listExceededTotals(measures), ...listSecondGrowths(writer, measures)];
+  return [...prompts.map(todo), ...rivalFigures(writer, area)];
 };

@@ -17,6 +17,7 @@ import { RESULTS_OF } from '../rules.ts';
 import { paragraph, todo } from './blocks.ts';
 import { isNewer } from './repeats.ts';
 import { resolutionName } from './resolution-name.ts';
+import { rivalReminder } from './rival-figures.ts';
 import { quoteTarget } from './target-name.ts';
 
 export const countFact = (facts: ReadonlyMap<string, Fact>, part: 'count' | 'total', band: Fact['band']) =>
@@ -186,6 +187,9 @@ const missingFigures = ({ rows, results }: SnapshotContent): Block[] => {
 };
 
 export const countReminders = (snapshot: SnapshotContent): Block[] => [
+  ...listCounts(snapshot)
+    .slice(0, 1)
+    .flatMap((count) => rivalReminder(count.name, count)),
   ...differingCounts(snapshot),
   ...missingFigures(snapshot),
 ];

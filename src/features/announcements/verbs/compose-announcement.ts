@@ -19,7 +19,14 @@ import { RESULTS_OF, tidyContent } from '../rules.ts';
 
 /** What restricted documents state does not come into a public text by itself. */
 const withoutRestricted = async (ctx: Context, snapshot: SnapshotContent): Promise<SnapshotContent> => {
-  const ids = [...new Set(snapshot.results.map(({ source }) => source.documentId))];
+  const ids = [
+    ...new Set(
+      snapshot.results.flatMap(({ source, rival }) => [
+        source.documentId,
+        rival?.source.documentId ?? source.documentId,
+      ]),
+    ),
+  ];
   if (!ids.length) return snapshot;
   const open = await ctx.db
     .selectFrom('document')
@@ -28,7 +35,12 @@ const withoutRestricted = async (ctx: Context, snapshot: SnapshotContent): Promi
     .where('confidentiality', '<>', 'restricted')
     .execute();
   const openIds = new Set(open.map(({ id }) => id));
-  return { ...snapshot, results: snapshot.results.filter(({ source }) => openIds.has(source.documentId)) };
+  const results = snapshot.results
+    .filter(({ source }) => openIds.has(source.documentId))
+    .map(({ rival, ...result }) =>
+      rival && openIds.has(rival.source.documentId) ? { ...result, rival } : result,
+    );
+  return { ...snapshot, results };
 };
 
 const conferenceFor = async (
