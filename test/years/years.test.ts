@@ -33,3 +33,13 @@ it.each(readdirSync(WORKING))(
     expect(questions * FIGURES_PER_QUESTION).toBeLessThanOrEqual(figures);
   },
 );
+
+it.each(['binh-dinh-2024.txt', 'binh-thuan-2024.txt', 'ha-tinh-2023.txt', 'khanh-hoa-2024.txt'])(
+  'saves %s on its page, newest document first, as the page showed it and without a wrong number',
+  async (name) => {
+    const year = readYear(new URL(name, WORKING));
+    const score = await scoreYear(await newWorld(), year, { together: true, reversed: true });
+    expect(score).toMatchObject({ wrong: [], changedBySaving: [] });
+    expect(score.lost.length, JSON.stringify(score.lost)).toBeLessThanOrEqual(1);
+  },
+);
