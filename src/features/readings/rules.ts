@@ -17,7 +17,7 @@ export * from './rules/plans.ts';
 export * from './rules/precedence.ts';
 export * from './rules/reshape.ts';
 export * from './rules/review.ts';
-export { cutOffOf, type Dated, datedOf, followsUndated } from './rules/revisions.ts';
+export { cutOffOf, type Dated, datedOf } from './rules/revisions.ts';
 export * from './rules/save-form.ts';
 export * from './rules/saved-fact.ts';
 export * from './rules/selection.ts';

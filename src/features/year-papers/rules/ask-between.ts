@@ -27,7 +27,8 @@ import { inUnit, isSameFigure } from './same-figure.ts';
 export const comparable = (figures: readonly Figure[], year: number): Figure[] =>
   figures.filter((one) => one.subject && one.fact.value && !isPlan(one) && extentIn(one, year) !== 'outside');
 
-const cellOf = ({ subject, period }: Figure): string => `${subject} ${period.fromMonth}-${period.toMonth}`;
+const cellOf = ({ subject, period }: Figure): string =>
+  `${subject} ${period.year} ${period.fromMonth}-${period.toMonth}`;
 
 type Side = 'older' | 'newer';
 /** `alike`: for each side, its figure and those that other documents state with the same value. */
@@ -35,16 +36,22 @@ type Pair = Record<Side, Figure> & { alike: Record<Side, Figure[]> };
 
 /** The figures of one value. "7,8" may round both 7,76 and 7,78, so each must agree with all the others. */
 const groupByValue = (cell: readonly Figure[]): Figure[][] => {
-  const values: Figure[][] = [];
+  const values: { figures: Figure[]; distinct: Map<string, Figure> }[] = [];
   const read = new Set<string>();
   for (const figure of cell) {
-    const alike = values.find((same) => same.every(({ fact }) => isSameFigure(fact, figure.fact)));
+    const { fact, readingId } = figure;
+    const words = [fact.value, fact.unit, fact.qualifier, fact.approx].join();
+    const alike = values.find(({ distinct }) =>
+      distinct.values().every((one) => isSameFigure(one.fact, fact)),
+    );
+    alike?.figures.push(figure);
+    alike?.distinct.set(words, figure);
     // Two values within one document are a question of their own.
-    if (alike) alike.push(figure);
-    else if (!read.has(figure.readingId)) values.push([figure]);
-    read.add(figure.readingId);
+    if (!alike && !read.has(readingId))
+      values.push({ figures: [figure], distinct: new Map([[words, figure]]) });
+    read.add(readingId);
   }
-  return values;
+  return values.map(({ figures }) => figures);
 };
 
 const digitsOf = ({ fact }: Figure): number => decimal(fact.value ?? 0).precision();
@@ -160,26 +167,40 @@ const listWaitingSides = (papers: Papers, pair: Pair): Side[] => {
   return isRevised && !isFarApart(pair) ? ['older'] : ['older', 'newer'];
 };
 
+type ResultsByCell = ReadonlyMap<string, Figure[]>;
+
+/** With side figures, and those without a number. */
+const groupResults = (papers: Papers): ResultsByCell =>
+  Map.groupBy(
+    [...papers.values()]
+      .flatMap(({ figures, sides = [] }) => [...figures, ...sides])
+      .filter((one) => one.isOwn && !isPlan(one)),
+    cellOf,
+  );
+
 /**
  * The rejected value where a document states it as the other kind or beside another figure, and the comparisons that
  * its documents state without it.
  */
-const rejectRepeats = (papers: Papers, pair: Pair, rejected: Side): Decision[] => {
-  const { fact, subject, period } = pair[rejected];
+const rejectRepeats = (results: ResultsByCell, pair: Pair, rejected: Side): Decision[] => {
+  const { fact } = pair[rejected];
   const listed = new Set([...pair.alike.older, ...pair.alike.newer]);
   const isRepeat = (one: Figure) =>
     (one.fact.value ?? one.fact.valueMin)
       ? inUnit(one.fact.value, one.fact.unit, fact.unit) === fact.value
       : pair.alike[rejected].some(({ readingId }) => readingId === one.readingId);
-  return [...papers.values()]
-    .flatMap(({ figures, sides = [] }) => [...figures, ...sides])
-    .filter((one) => one.subject === subject && one.period.code === period.code && one.isOwn && !isPlan(one))
+  return (results.get(cellOf(pair.older)) ?? [])
     .filter((one) => !listed.has(one) && isRepeat(one))
     .map((one) => (one.form ? linkSide(one, { form: one.form, indicatorId: null }) : withdraw(one)));
 };
 
 /** The other figure is withdrawn: in use with its document, it would be a second result of the year. */
-const decideFor = (papers: Papers, pairs: readonly Pair[], chosen: Side): Decision[] => {
+const decideFor = (
+  papers: Papers,
+  results: ResultsByCell,
+  pairs: readonly Pair[],
+  chosen: Side,
+): Decision[] => {
   const decisions = pairs.flatMap((pair) => {
     const { older, newer } = pair.alike;
     const totals =
@@ -191,7 +212,7 @@ const decideFor = (papers: Papers, pairs: readonly Pair[], chosen: Side): Decisi
     return [...totals, ...parts('older'), ...parts('newer')];
   });
   const repeats = pairs.flatMap((pair) =>
-    rejectRepeats(papers, pair, chosen === 'older' ? 'newer' : 'older'),
+    rejectRepeats(results, pair, chosen === 'older' ? 'newer' : 'older'),
   );
   const byFact = Map.groupBy([...decisions, ...repeats], ({ readingId, factId }) => `${readingId} ${factId}`);
   return [...byFact.values()].map(firstOf);
@@ -203,6 +224,7 @@ export const askTwoPapers = (papers: Papers, figures: readonly Figure[]): Drafte
     differingPairs(papers, figures),
     ({ older, newer }) => `${older.readingId}-${newer.readingId}`,
   );
+  const results = groupResults(papers);
   return [...byPapers].flatMap(([key, all]) => {
     const isSettled = !all.some(isOpen);
     const pairs = all.filter((pair) => (isSettled ? isAnswered(papers, pair) : isOpen(pair)));
@@ -210,7 +232,7 @@ export const askTwoPapers = (papers: Papers, figures: readonly Figure[]): Drafte
       id: `use-${chosen}`,
       act: 'use' as const,
       figure: chosen === 'older' ? 0 : 1,
-      decisions: decideFor(papers, pairs, chosen),
+      decisions: decideFor(papers, results, pairs, chosen),
     });
     const question = {
       id: `papers-${key}`,

@@ -1,4 +1,5 @@
 // Predicts the result that saving leaves for a target, with the rules that saving applies.
+import { firstOf } from '../../../kernel/must-get.ts';
 import {
   datedOf,
   isComputed,
@@ -41,7 +42,12 @@ const isUsable = (figure: Filed, { actual, estimate, stated }: Store): boolean =
 };
 
 const saveDocument = (store: Store, figures: readonly Filed[]): Store => {
-  const stated = figures.filter(({ form }) => !form);
+  const byKind = Map.groupBy(
+    figures.filter(({ form }) => !form),
+    ({ fact }) => fact.measureKind,
+  );
+  // A document's repeats of a figure change nothing.
+  const stated = [...byKind.values()].map(firstOf);
   const sides = [store.actual, store.estimate].filter((one): one is Filed => one?.form !== undefined);
   const known = [...store.stated, ...sides].map(toRival);
   const candidates = stated.length ? stated : figures.toSorted((a, b) => certaintyOf(b) - certaintyOf(a));
