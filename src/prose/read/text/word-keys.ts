@@ -37,7 +37,7 @@ export const intern = (text: string): string => Object.keys({ __proto__: null, [
 
 const MAX_WORDS = 20_000;
 
-/** The form under which a word is looked up: lower case, old tone placement (hòa, ủy), known slips mended. */
+/** The form under which a word is looked up: lower case, old tone placement (hòa, ủy), known typos corrected. */
 export const wordKey = memoize((word) => {
   const lower = word.toLowerCase();
   const moved = LATE_TONE.test(lower) ? lower.replace(LATE_TONE, (m) => TONE_MOVES.get(m) ?? m) : lower;
