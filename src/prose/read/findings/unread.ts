@@ -17,7 +17,7 @@ const LEAST_COUNT = 100;
 /** A report has results in these units at any size. */
 const OF_RESULTS = /^(?:hộ|doanh nghiệp|hợp tác xã|dự án|lao động|căn|nhà|sản phẩm)$/u;
 
-const isWorthChecking = ({ unit, value }: Figure, before: Item | undefined): boolean =>
+const isWorthChecking = ({ unit, max, value = max }: Figure, before: Item | undefined): boolean =>
   MEASURING.has(unit.kind) ||
   (unit.kind === 'count'
     ? Number(value) >= LEAST_COUNT || withoutScale(unit.text) !== unit.text || OF_RESULTS.test(unit.text)

@@ -40,7 +40,8 @@ function findStart(draft: Draft, sentence: Sentence, text: string): Relation | n
   const arrived = figures.find(({ start }) => start === at)?.figure;
   const lower = arrived?.value && unitBefore(value, { value: arrived.value, unit: arrived.unit });
   const written = lower && lower !== arrived?.unit ? lower.text : unit;
-  return { type: 'prior_value', value, ...(written && { unit: written }) };
+  const span = { start: item.start, end: item.end };
+  return { type: 'prior_value', value, span, ...(written && { unit: written }) };
 }
 
 /** In points: the rounding of a printed percentage. */
