@@ -87,3 +87,47 @@ it('adds figures to a saved document by keyboard and by selection', async () => 
     await page.getByText('Số liệu đã lưu từ văn bản này (4)').waitFor();
   });
 });
+
+const NARRATED = `Ngày 22 tháng 12 năm 2023
+BÁO CÁO
+Công tác giảm nghèo và du lịch tỉnh An Bình năm 2023
+
+Tỷ lệ hộ nghèo giảm 4,23%, từ 28,94% xuống còn 24,71%, tương ứng 5.349 hộ thoát nghèo.
+Doanh thu du lịch đạt 1,250 tỷ đồng. Du lịch lỡ hẹn với mốc 2.400 lao động. Xuất khẩu lỡ hẹn với mốc 350 triệu USD.`;
+
+it('leads from the page of the year to the numbers that were not read, before and after saving', async () => {
+  await app.withPage('vanphong', WIDE, async (page) => {
+    const dialog = page.getByRole('dialog');
+    const unread = (count: number) =>
+      page.getByRole('link', { name: `${count} chỗ chưa đọc được: Công tác giảm nghèo` });
+    await upload(page, NARRATED);
+    await page.getByRole('tab', { name: 'Mâu thuẫn 0' }).waitFor();
+    await press(page, '1.250 tỷ đồng');
+    await page.getByText('đã nhận').waitFor();
+    await page.getByText(/^đã lưu nháp/).waitFor();
+
+    await page.goto('/app/readings/year?year=2023');
+    await unread(3).click();
+    await page.getByRole('tab', { name: 'Chưa đọc 3', selected: true }).waitFor();
+    await press(page, 'Thêm số liệu: 350 triệu USD');
+    await confirm(page, 'Hủy');
+    await press(page, 'Thêm số liệu: 5.349 hộ');
+    await dialog.getByLabel(/^Tên/).fill('Số hộ thoát nghèo');
+    await confirm(page, 'Lưu');
+    await page.getByRole('tab', { name: 'Số liệu 4' }).waitFor();
+    await page.getByRole('button', { name: 'Xem “Số hộ thoát nghèo”' }).waitFor();
+    await expectUsable(page);
+    await press(page, /^Lưu \d+ dữ kiện/);
+    await confirm(page, 'Lưu vào hệ thống');
+
+    await page.goto('/app/readings/year?year=2023');
+    await unread(2).click();
+    await page.locator('summary:focus').waitFor();
+    await expectUsable(page);
+    await press(page, 'Thêm: 2.400 lao động');
+    await dialog.getByLabel(/^Tên/).fill('Mục tiêu về lao động du lịch');
+    await confirm(page, 'Lưu');
+    await page.getByText('1 chỗ chưa đọc được').waitFor();
+    await page.getByText('2.400 lao động', { exact: true }).first().waitFor();
+  });
+});

@@ -38,6 +38,7 @@ export {
   TaskFact,
   /** @public */
   TaskGroupFact,
+  UnreadPassage,
 } from './fact-contract.ts';
 export { Frame, type FrameChange, type FrameGroup, MOST_REFRAMED } from './frame-contract.ts';
 export { MOST_QUOTED } from './saved-figure-contract.ts';

@@ -143,6 +143,14 @@ export const ReviewFinding = z.object({
 });
 export type ReviewFinding = z.output<typeof ReviewFinding>;
 
+/** A figure, or a part of a table, that the reader passed over. */
+export const UnreadPassage = Span.extend({
+  id: z.string(),
+  /** Why the part of a table was left out; null for a figure in running text. */
+  reason: z.string().nullable(),
+});
+export type UnreadPassage = z.output<typeof UnreadPassage>;
+
 /** The target of a fact: an existing indicator, a new one, or a document of the register. */
 export const FactLink = z.discriminatedUnion('to', [
   z.object({ to: z.literal('indicator'), indicatorId: Id }),

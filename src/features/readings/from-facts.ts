@@ -10,6 +10,7 @@ import { withClauseIn, withTotalIn } from './linking/clauses.ts';
 import { withDefinedAbbreviations } from './naming/defined-abbreviations.ts';
 import { withStandardNames } from './naming/standard-names.ts';
 import { estimatedBefore, schoolYearIn, withinReport } from './reported-periods.ts';
+import { overlaps } from './rules/findings.ts';
 import { settleMeasures } from './rules/settle-facts.ts';
 import { withTargetList } from './target-list/index.ts';
 
@@ -167,7 +168,9 @@ const toFinding = (finding: Finding, i: number, facts: readonly ReviewFact[]): R
     ...(finding.note && { note: finding.note }),
     spans,
     factIds: facts
-      .filter((fact) => spans.some((span) => span.start < fact.end && fact.start < span.end))
+      // A task keeps all its words, so a number in it that is no measure casts no doubt on it.
+      .filter((fact) => finding.code !== 'unread_figure' || fact.kind === 'measure')
+      .filter((fact) => spans.some((span) => overlaps(span, fact)))
       .map((fact) => fact.id),
   };
 };

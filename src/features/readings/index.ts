@@ -27,6 +27,7 @@ export {
   isNotChosen,
   listFacts,
   listSideFigures,
+  listStillUnread,
   measuredName,
   periodOfFact,
   placeOfPaper,

@@ -6,6 +6,7 @@ export * from './rules/certainty.ts';
 export * from './rules/citations.ts';
 export { contradicts, isBeyondRevision, isSmallRevision, isTooFarToRevise } from './rules/contradiction.ts';
 export * from './rules/document-sides.ts';
+export * from './rules/findings.ts';
 export * from './rules/frames.ts';
 export { isGrowthFigure } from './rules/growth.ts';
 export * from './rules/marks.ts';

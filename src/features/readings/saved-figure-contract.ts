@@ -7,6 +7,7 @@ import { MEASURE_KINDS } from '../../kernel/measure-kinds.ts';
 import { PeriodCode } from '../../kernel/period.ts';
 import { Id, Instant, Text } from '../../kernel/schemas.ts';
 import { MeasureRelation } from '../../kernel/stated.ts';
+import { UnreadPassage } from './fact-contract.ts';
 
 const Several = z.object({ ids: z.array(Id).min(1).max(1000) });
 /** `figures`: how many changed; those that were in the requested state already do not count. */
@@ -16,6 +17,14 @@ const Changed = z.object({ figures: z.number().int() });
 export const MOST_QUOTED = 2000;
 
 export const savedFigureContract = {
+  listUnreadPassages: endpoint({
+    method: 'GET',
+    path: '/api/document-figures/unread',
+    permission: 'readings.write',
+    summary: 'Figures and tables of a saved file that were not read, and that nobody has added since',
+    input: z.object({ documentId: Id, fileId: Id }),
+    output: z.object({ passages: z.array(UnreadPassage) }),
+  }),
   addDocumentFigure: endpoint({
     method: 'POST',
     path: '/api/document-figures',

@@ -8,6 +8,7 @@ import { listReadings, restoreReading, startReading, throwAwayReading } from './
 import { addDocumentFigure } from './verbs/saved/add-figure.ts';
 import { addTargetFromFigure } from './verbs/saved/add-target.ts';
 import { correctDocumentFigure } from './verbs/saved/correct-figure.ts';
+import { listUnreadPassages } from './verbs/saved/unread-passages.ts';
 import { restoreDocumentFigures, withdrawDocumentFigures } from './verbs/saved/withdraw-figures.ts';
 import { continueScan, getScannedPage, stopScan } from './verbs/scans.ts';
 import { suggestIndicators } from './verbs/suggest-indicators.ts';
@@ -15,6 +16,7 @@ import { suggestIndicators } from './verbs/suggest-indicators.ts';
 export const stepped = { getReading, listReadingFacts } satisfies SteppedOf<typeof contract>;
 
 export const verbs: Omit<VerbsOf<typeof contract>, keyof typeof stepped> = {
+  listUnreadPassages,
   addDocumentFigure,
   correctDocumentFigure,
   addTargetFromFigure,

@@ -63,6 +63,8 @@ export const YearPaper = z.object({
   savedFrame: Frame.optional(),
   /** Of a saved document: none of its figures is in use any more. */
   isWithdrawn: z.boolean().optional(),
+  /** The number of figures and parts of tables that were not read, and that nobody has added. Absent: none. */
+  unread: z.number().int().optional(),
   cells: z.array(z.object({ column: z.string(), state: z.enum(CELL_STATES), figures: z.array(Stated) })),
   /**
    * Numbers of figures. `other`: results without a target in this year; `waiting`: not saved until a question is

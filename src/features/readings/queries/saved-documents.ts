@@ -30,6 +30,22 @@ export const listReadMeasures = async (db: Kysely<Database>, documentId: string)
   return measures;
 };
 
+/** Later readings of a document's file have only the facts that waited for an answer. */
+export const findFirstReadingId = async (
+  db: Kysely<Database>,
+  { documentId, fileId }: { documentId: string; fileId: string },
+): Promise<string | null> => {
+  const row = await db
+    .selectFrom('reading')
+    .select('id')
+    .where('document_id', '=', documentId)
+    .where('file_id', '=', fileId)
+    .where('status', '=', 'saved')
+    .orderBy('id')
+    .executeTakeFirst();
+  return row?.id ?? null;
+};
+
 /** The measures that wait for an answer, and those that a person has left out or kept from their indicator. */
 export const listSetAside = async (db: Kysely<Database>, documentId: string): Promise<MeasureFact[]> => {
   const readings = await db

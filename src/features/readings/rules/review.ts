@@ -1,6 +1,13 @@
 // The state of a review. Every action is a set of changes to facts, so that it can be undone as a whole, stored by
 // fact on the server, and merged with concurrent changes by other users. Pure; shared by the page and its tests.
-import type { DecidedFact, FactKind, FactState, ReviewFact, ReviewFinding } from '../contract.ts';
+import type {
+  DecidedFact,
+  FactKind,
+  FactState,
+  MeasureFact,
+  ReviewFact,
+  ReviewFinding,
+} from '../contract.ts';
 
 export type Change = { factId: string; before: FactState | null; after: FactState | null };
 export type Review = {
@@ -142,6 +149,14 @@ export const listFacts = (review: Pick<Review, 'facts' | 'states'>): ReviewFact[
   );
   const known = review.facts.map((fact) => currentFact(fact, stateOf(review, fact.id)));
   return [...known, ...made].sort((a, b) => a.start - b.start || a.end - b.end);
+};
+
+/** The measures that a person created and has not left out. */
+export const listCreated = (review: Pick<Review, 'facts' | 'states'>): MeasureFact[] => {
+  const read = new Set(review.facts.map(({ id }) => id));
+  return Object.entries(review.states).flatMap(([id, { fact, status }]) =>
+    !read.has(id) && fact?.kind === 'measure' && status !== 'left_out' ? [fact] : [],
+  );
 };
 
 /** Facts with a lower confidence must be reviewed before saving. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { MeasureFact } from '../contract.ts';
-import { factOfSelection } from '../rules.ts';
+import { factOfSelection, withWordsBefore } from '../rules.ts';
 
 const spanOf = (text: string, words: string) => ({
   start: text.indexOf(words),
@@ -60,4 +60,24 @@ it.each([
     unit: 'ha',
     period,
   });
+});
+
+it.each([
+  ['Giải quyết việc làm cho 34.500 lao động trong năm', 'lao động'],
+  ['Công nghiệp góp 3,14 điểm phần trăm', 'điểm phần trăm'],
+  ['Thu nhập đạt 52 triệu đồng/người/năm', 'triệu đồng/người/năm'],
+  ['Có 11 bác sĩ/vạn dân', 'bác sĩ/vạn dân'],
+  ['Nuôi 2.100 ha tôm', 'ha'],
+])('keeps the whole unit of "%s"', (text, unit) => {
+  expect(select(text, text)?.unit).toBe(unit);
+});
+
+it.each([
+  ['Ngoài ra, 36 dự án FDI tăng vốn 383,45 triệu USD.', '383,45 triệu USD', 'dự án FDI tăng vốn', '383.45'],
+  ['Theo báo cáo, GRDP năm 2022 ước đạt 8,84%.', '8,84%', 'GRDP', '8.84'],
+  ['Đã xong.\nSố hộ thoát nghèo: 5.349 hộ', '5.349 hộ', 'Số hộ thoát nghèo', '5349'],
+  ['Đạt 12%; 4,5% còn lại', '4,5%', '', '4.5'],
+])('proposes the words before one of the numbers of "%s" as its name', (text, figure, indicator, value) => {
+  const span = withWordsBefore(text, spanOf(text, figure));
+  expect(factOfSelection(text, span, { id: 'n-1', period: '2023' })).toMatchObject({ indicator, value });
 });

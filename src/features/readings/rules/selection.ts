@@ -4,7 +4,13 @@ import { isPlanKind, type MeasureKind } from '../../../kernel/measure-kinds.ts';
 import { type MeasureFact, MOST_QUOTED, type ReviewFact, type Span } from '../contract.ts';
 
 const NUMBER = /[-−–]?\d[\d.,\u00a0]*\d|\d/;
-const UNIT = /^\s*(%|(?:(?:nghìn|ngàn|triệu|tỷ|tỉ)\s+)*[\p{L}\d]+(?:\s*\/\s*[\p{L}]+)?)/u;
+const LONG_UNIT =
+  'điểm phần trăm|lao động|doanh nghiệp|hợp tác xã|dự án|công trình|sản phẩm|cơ sở|học sinh|đảng viên|hồ sơ|bác s[ĩỹ]|vạn dân';
+const UNIT_WORD = String.raw`(?:${LONG_UNIT}|\p{L}[\p{L}\d]*)`;
+const UNIT = new RegExp(
+  String.raw`^\s*([%‰]|(?:(?:nghìn|ngàn|triệu|tỷ|tỉ)\s+)*${UNIT_WORD}(?:\s*/\s*${UNIT_WORD})*)`,
+  'u',
+);
 const LIST_MARKER = /^(?:\(?\d{1,2}[.)]|[a-zđ]\)|[-–+•]|\d{1,2}(?=\t))\s+/u;
 const DATES = /(?:\d{1,2} tháng (?:đầu )?)?năm 20\d\d\b,? ?|(?:ngày|tháng) \d{1,2}(?:\/\d+)+,? ?/giu;
 const OPENING_YEAR = /^(?:trong |cả |đến )?năm (20\d\d)\b/iu;
@@ -75,6 +81,16 @@ export const factOfSelection = (text: string, span: Span, options: Options): Mea
     place: (neighbour?.shares ? neighbour.fact.place : options.place) ?? null,
     relations: [],
   };
+};
+
+const MOST_BEFORE_FIGURE = 200;
+/** Back to a punctuation mark or another number. A year belongs to the words. */
+const WORDS_BEFORE = /(?:(?<=năm )20\d\d|[^\d\n\t.,;:!?()%])*[:(]? *$/iu;
+
+/** A figure with the words that may name it, and no other number. */
+export const withWordsBefore = (text: string, { start, end }: Span): Span => {
+  const before = text.slice(Math.max(0, start - MOST_BEFORE_FIGURE), start);
+  return { start: start - (WORDS_BEFORE.exec(before)?.[0].trimStart().length ?? 0), end };
 };
 
 /** Up to a punctuation mark that is not within a number. */

@@ -55,6 +55,8 @@ export type Paper = {
   frame?: Frame | undefined;
   savedFrame?: Frame | undefined;
   isWithdrawn?: boolean;
+  /** The number of passages that were not read. */
+  unread?: number;
   rootUnitId: string;
   text: string;
   figures: Figure[];

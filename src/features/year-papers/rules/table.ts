@@ -66,6 +66,7 @@ export const toLine = (
     ...(frame && { frame }),
     ...(paper.savedFrame && { savedFrame: paper.savedFrame }),
     ...(paper.isWithdrawn && { isWithdrawn: true }),
+    ...(paper.unread && { unread: paper.unread }),
     cells,
     counts: {
       targets: count('plan'),
@@ -86,6 +87,7 @@ export const joinParts = (lines: readonly YearPaper[]): YearPaper[] => {
     return {
       ...(open ?? firstOf(same)),
       setsTargets: same.some(({ setsTargets }) => setsTargets),
+      unread: same.find(({ unread }) => unread)?.unread,
       cells: [...Map.groupBy(cells, ({ column }) => column)].map(([column, here]) => ({
         column,
         state: firstOf(here.map(({ state }) => state).sort((a, b) => STRENGTH[b] - STRENGTH[a])),

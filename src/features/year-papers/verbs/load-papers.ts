@@ -17,6 +17,7 @@ import {
   listDecisions,
   listFacts,
   listSideFigures,
+  listStillUnread,
   makeSuggester,
   matchMeasures,
   periodOfFact,
@@ -248,6 +249,7 @@ export const loadPapers = async (
         reading.status === 'saved' &&
         stored.length > 0 &&
         stored.every(({ withdrawnAt }) => withdrawnAt !== null),
+      unread: reading === (first ?? reading) ? listStillUnread({ ...reading, states }, stored).length : 0,
       rootUnitId: root.id,
       text,
       figures: own,

@@ -16,6 +16,7 @@ import { selectedSpan } from '../readings/selected-span.ts';
 import { AddFigure } from './add-figure.tsx';
 import { words as figureWords } from './figure-words.ts';
 import { PassagePicker } from './passage-picker.tsx';
+import { UnreadPassages } from './unread-passages.tsx';
 import { words } from './words.ts';
 
 type Props = {
@@ -66,6 +67,14 @@ export function DocumentText({ document, fileId, place, checksum }: Props) {
                   {t('wholeText')}
                 </Link>
               </p>
+            )}
+            {mayAdd && data.fileId && (
+              <UnreadPassages
+                documentId={document.id}
+                fileId={data.fileId}
+                text={data.text}
+                onAdd={setAdding}
+              />
             )}
             {data.text ? (
               <div className="selectable" ref={paper}>

@@ -1,6 +1,7 @@
-// Numbers of a scanned fact with two readings: the person compares them with the picture and chooses.
-import type { Doubt, ReviewFact } from '../../../features/readings/contract.ts';
+// Why a fact is doubtful. Where a number has two readings, the person chooses one.
+import type { Doubt, ReviewFact, ReviewFinding } from '../../../features/readings/contract.ts';
 import { withReading } from '../../../features/readings/rules.ts';
+import { useFormat } from '../../format.ts';
 import { useWords } from '../../i18n.ts';
 import { words } from './words.ts';
 
@@ -11,6 +12,7 @@ type Props = {
   onChoose: (fact: ReviewFact) => void;
 };
 
+/** Of a scan: the person compares both readings with the picture. */
 export function Doubts({ fact, doubts, onChoose }: Props) {
   const t = useWords(words);
   return doubts.map((doubt) => {
@@ -32,4 +34,27 @@ export function Doubts({ fact, doubts, onChoose }: Props) {
       </div>
     );
   });
+}
+
+export function ReaderDoubt({ fact, finding, onChoose }: Omit<Props, 'doubts'> & { finding: ReviewFinding }) {
+  const t = useWords(words);
+  const f = useFormat();
+  const { code, message, otherValue } = finding;
+  if (code === 'unread_figure') return <div className="doubt small">{t('unreadBeside')}</div>;
+  if (fact.kind !== 'measure' || !fact.value || !otherValue)
+    return (
+      <div className="doubt small" lang="vi">
+        {message}
+      </div>
+    );
+  return (
+    <div className="doubt small">
+      <span>{t('whichValue')}</span>
+      {[fact.value, otherValue].map((value) => (
+        <button key={value} type="button" onClick={() => onChoose({ ...fact, value })}>
+          {f.num(value)} {fact.unit}
+        </button>
+      ))}
+    </div>
+  );
 }

@@ -1,4 +1,4 @@
-// Corrects a fact. The original is kept and can be restored with undo.
+// Completes a new fact, or corrects one. The original is kept and can be restored with undo.
 import type { MeasureFact, ReviewFact } from '../../../features/readings/contract.ts';
 import { cutOffOf } from '../../../features/readings/rules.ts';
 import { isPercent } from '../../../kernel/measure.ts';
@@ -20,21 +20,22 @@ import { Form } from '../../components/form.tsx';
 import { NumberField } from '../../components/number-field.tsx';
 import { useWords } from '../../i18n.ts';
 import { bindFields, useForm } from '../../use-form.ts';
+import { MarkedPassage } from '../documents/passage-picker.tsx';
 import { words } from './words.ts';
 
 type Registered = readonly { id: string; title: string }[];
 type Props = {
-  readingId: string;
+  reading: { id: string; text: string };
   fact: ReviewFact | null;
   registered: Registered;
   onSave: (fact: ReviewFact, documentId: string | null) => void;
   onClose: () => void;
 };
 
-export function EditDialog({ fact, onClose, ...rest }: Props) {
+export function EditDialog({ fact, isNew, onClose, ...rest }: Props & { isNew: boolean }) {
   const t = useWords(words);
   return (
-    <Dialog opened={fact !== null} onClose={onClose} title={t('edit')}>
+    <Dialog opened={fact !== null} onClose={onClose} title={t(isNew ? 'addUnread' : 'edit')}>
       {fact && <EditForm key={fact.id} fact={fact} onClose={onClose} {...rest} />}
     </Dialog>
   );
@@ -42,10 +43,10 @@ export function EditDialog({ fact, onClose, ...rest }: Props) {
 
 type Fields = { fact: ReviewFact; number: TypedNumber; documentId: string | null };
 
-function EditForm({ readingId, fact, registered, onSave, onClose }: Props & { fact: ReviewFact }) {
+function EditForm({ reading, fact, registered, onSave, onClose }: Props & { fact: ReviewFact }) {
   const t = useWords(words);
   const form = useForm<Fields>({
-    draft: `reading.${readingId}.${fact.id}`,
+    draft: `reading.${reading.id}.${fact.id}`,
     initial: { fact, number: typedOf(fact.kind === 'measure' ? fact.value : null), documentId: null },
   });
   const { fact: edited, number, documentId } = form.fields;
@@ -65,7 +66,15 @@ function EditForm({ readingId, fact, registered, onSave, onClose }: Props & { fa
       onSaved={(next) => onSave({ ...next, confidence: 1 }, documentId)}
       onCancel={onClose}
     >
-      <q className="small muted">{fact.text.slice(0, 400)}</q>
+      {fact.kind === 'measure' ? (
+        <div className="passage">
+          <p>
+            <MarkedPassage text={reading.text} place={fact} />
+          </p>
+        </div>
+      ) : (
+        <q className="small muted">{fact.text.slice(0, 400)}</q>
+      )}
       {edited.kind === 'measure' && (
         <MeasureFields fact={edited} set={setFact}>
           <NumberField label={t('value')} unit={edited.unit ?? undefined} {...form.field('number')} />

@@ -1,10 +1,16 @@
 // A fact found in the document: its value, where it will be saved, how certain it is, and the actions for the
 // selected one.
 import { memo } from 'react';
-import type { FactState, ReviewFact, ScannedPages, Sight } from '../../../features/readings/contract.ts';
+import type {
+  FactState,
+  ReviewFact,
+  ReviewFinding,
+  ScannedPages,
+  Sight,
+} from '../../../features/readings/contract.ts';
 import { SURE } from '../../../features/readings/rules.ts';
 import { useWords } from '../../i18n.ts';
-import { Doubts } from './doubts.tsx';
+import { Doubts, ReaderDoubt } from './doubts.tsx';
 import { FactBody } from './fact-body.tsx';
 import type { LinkShown } from './links.ts';
 import { Crop } from './page-picture.tsx';
@@ -19,6 +25,8 @@ type Props = {
   /** The tab stop of the list while no card is selected. */
   isFirst: boolean;
   inFinding: boolean;
+  /** The reader's own doubts about the fact. */
+  doubts: readonly ReviewFinding[] | undefined;
   by: string | undefined;
   link: LinkShown | null;
   /** The computed count or the register entry to compare with. */
@@ -39,6 +47,7 @@ function isSameCard(a: Props, b: Props): boolean {
     a.isOn === b.isOn &&
     a.isFirst === b.isFirst &&
     a.inFinding === b.inFinding &&
+    a.doubts === b.doubts &&
     a.by === b.by &&
     a.beside === b.beside &&
     a.seen?.sight === b.seen?.sight &&
@@ -72,6 +81,10 @@ export const FactCard = memo(function FactCard(props: Props) {
         <Doubts fact={fact} doubts={seen.sight.doubts} onChoose={props.onChoose} />
       )}
       <FactBody fact={fact} link={link} beside={props.beside} />
+      {state.status === 'open' &&
+        props.doubts?.map((finding) => (
+          <ReaderDoubt key={finding.id} fact={fact} finding={finding} onChoose={props.onChoose} />
+        ))}
       {by !== undefined && <div className="small muted">{t('by', { name: by })}</div>}
       {isOn && <FactActions fact={fact} state={state} onAction={onAction} />}
     </li>
@@ -94,13 +107,13 @@ function FactName({ fact }: { fact: ReviewFact }) {
   }
 }
 
-function Certainty({ fact, state, inFinding, link }: Props) {
+function Certainty({ fact, state, inFinding, doubts, link }: Props) {
   const t = useWords(words);
   if (state.status === 'accepted') return <span className="tag good">✓ {t('accepted')}</span>;
   if (state.status === 'left_out') return <span className="tag">✕ {t('leftOut')}</span>;
   if (inFinding) return <span className="small inked b-under_50">{t('inFinding')}</span>;
   if (fact.id.startsWith('n-')) return <span className="small muted">{t('byHand')}</span>;
-  if (link?.differsFrom || link?.isGuess)
+  if (doubts || link?.differsFrom || link?.isGuess)
     return <span className="small inked b-over_80">{t('doubtful')}</span>;
   if (fact.confidence >= 0.9) return <span className="small inked b-met_or_exceeded">{t('sure')}</span>;
   if (fact.confidence >= SURE) return <span className="small inked b-nearly_met">{t('likely')}</span>;

@@ -1,24 +1,30 @@
-// The facts by kind, with a separate tab for contradictions.
+// The facts by kind, with separate tabs for contradictions and for what was not read.
 import { useMemo } from 'react';
-import type { FactState, ReviewFact } from '../../../features/readings/contract.ts';
+import type { FactState, ReviewFact, UnreadPassage } from '../../../features/readings/contract.ts';
 import {
   type FactTab,
-  isAnswered,
+  findAdded,
+  groupDoubts,
+  isContradiction,
   KINDS_OF_TAB,
+  listCreated,
   listTab,
   type Review,
   stateOf,
 } from '../../../features/readings/rules.ts';
 import { useLang, useWords } from '../../i18n.ts';
 import { type FactAction, FactCard, type Seen } from './fact-card.tsx';
+import { listContradicted } from './fact-tones.ts';
 import { FindingCard } from './finding-card.tsx';
 import { KeyHints } from './keys-dialog.tsx';
 import { type IndicatorNames, linkOf } from './links.ts';
+import { UnreadCard } from './unread-card.tsx';
 import type { Reading } from './use-review.ts';
 import { words } from './words.ts';
 
-export type ReviewTab = FactTab | 'findings';
-export const TABS: readonly ReviewTab[] = [...(Object.keys(KINDS_OF_TAB) as FactTab[]), 'findings'];
+export type ReviewTab = FactTab | 'findings' | 'unread';
+export const FACT_TABS = Object.keys(KINDS_OF_TAB) as readonly FactTab[];
+export const TABS: readonly ReviewTab[] = [...FACT_TABS, 'findings', 'unread'];
 
 type Props = {
   reading: Reading;
@@ -26,6 +32,7 @@ type Props = {
   names: IndicatorNames;
   tab: ReviewTab;
   shown: readonly ReviewFact[];
+  unread: readonly UnreadPassage[];
   selected: string | null;
   onTab: (tab: ReviewTab) => void;
   onSelect: (id: string) => void;
@@ -33,19 +40,23 @@ type Props = {
   onAction: (action: FactAction, id: string) => void;
   onChoose: (fact: ReviewFact) => void;
   onAnswer: (findingId: string, answer: FactState['answer']) => void;
+  onAdd: (passage: UnreadPassage) => void;
   onKeys: () => void;
 };
 
 export function FactsPane(props: Props) {
   const t = useWords(words);
-  const { reading, review, tab, onTab } = props;
+  const { reading, review, unread, tab, onTab } = props;
   const counts = useMemo(
     () =>
-      new Map(
-        TABS.map((one) => [one, one === 'findings' ? review.findings.length : listTab(review, one).length]),
-      ),
-    [review],
+      new Map<ReviewTab, number>([
+        ...FACT_TABS.map((one) => [one, listTab(review, one).length] as const),
+        ['findings', review.findings.filter(isContradiction).length],
+        ['unread', unread.length],
+      ]),
+    [review, unread],
   );
+  const List = tab === 'findings' ? Findings : tab === 'unread' ? Unread : Cards;
   return (
     <section className="facts-pane" aria-label={t('facts')}>
       <div className="fact-tabs" role="tablist" aria-label={t('tabs')}>
@@ -57,7 +68,7 @@ export function FactsPane(props: Props) {
             role="tab"
             aria-selected={one === tab}
             aria-controls="tab-panel"
-            className={one === 'findings' && (counts.get(one) ?? 0) > 0 ? 'trouble-tab' : undefined}
+            className={counts.get(one) ? `has-${one}` : undefined}
             onClick={() => onTab(one)}
           >
             {t(one)} {counts.get(one)}
@@ -69,8 +80,10 @@ export function FactsPane(props: Props) {
           <Note key={note.en} note={note} />
         ))}
         {reading.facts.length === 0 && <p className="muted">{t('calm')}</p>}
-        {tab === 'findings' ? <Findings {...props} /> : <Cards {...props} />}
-        {reading.facts.length > 0 && counts.get(tab) === 0 && <p className="muted">{t('noneOf')}</p>}
+        <List {...props} />
+        {reading.facts.length > 0 && counts.get(tab) === 0 && (
+          <p className="muted">{t(tab === 'unread' ? 'noneUnread' : 'noneOf')}</p>
+        )}
       </div>
       <KeyHints onAll={props.onKeys} />
     </section>
@@ -83,10 +96,8 @@ function Note({ note }: { note: Reading['notes'][number] }) {
 
 function Cards({ reading, review, names, shown, selected, onSelect, onAction, onChoose }: Props) {
   const t = useWords(words);
-  const troubled = useMemo(
-    () => new Set(review.findings.filter((one) => !isAnswered(review, one)).flatMap((one) => one.factIds)),
-    [review],
-  );
+  const troubled = useMemo(() => listContradicted(review), [review]);
+  const doubts = useMemo(() => groupDoubts(review.findings), [review.findings]);
   const seenOf = ({ id }: ReviewFact): Seen | null => {
     const sight = reading.scanned?.sights[id];
     return reading.scanned && sight ? { readingId: reading.id, sight, pages: reading.scanned.pages } : null;
@@ -118,6 +129,7 @@ function Cards({ reading, review, names, shown, selected, onSelect, onAction, on
             isOn={fact.id === selected}
             isFirst={i === 0 && selected === null}
             inFinding={troubled.has(fact.id)}
+            doubts={doubts.get(fact.id)}
             by={review.others[fact.id]}
             link={linkOf(fact, state, reading, names)}
             beside={besideOf(fact)}
@@ -135,7 +147,7 @@ function Cards({ reading, review, names, shown, selected, onSelect, onAction, on
 function Findings({ reading, review, onAnswer, onShow }: Props) {
   return (
     <ul className="plain">
-      {review.findings.map((finding) => (
+      {review.findings.filter(isContradiction).map((finding) => (
         <FindingCard
           key={finding.id}
           finding={finding}
@@ -146,5 +158,29 @@ function Findings({ reading, review, onAnswer, onShow }: Props) {
         />
       ))}
     </ul>
+  );
+}
+
+function Unread({ reading: { text }, review, unread, selected, onShow, onAdd }: Props) {
+  const t = useWords(words);
+  const created = useMemo(() => listCreated(review), [review]);
+  if (unread.length === 0) return null;
+  return (
+    <>
+      <p className="small muted">{t('unreadWhy')}</p>
+      <ul className="plain">
+        {unread.map((passage) => (
+          <UnreadCard
+            key={passage.id}
+            passage={passage}
+            text={text}
+            added={findAdded(text, passage, created)}
+            isOn={passage.id === selected}
+            onSelect={onShow}
+            onAdd={onAdd}
+          />
+        ))}
+      </ul>
+    </>
   );
 }

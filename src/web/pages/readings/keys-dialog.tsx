@@ -14,7 +14,7 @@ const KEYS = [
   ['Z', 'key_z'],
   ['Shift Z', 'key_shift_z'],
   ['A', 'key_a'],
-  ['1 – 5', 'key_tabs'],
+  ['1 – 6', 'key_tabs'],
   ['?', 'key_help'],
 ] as const;
 

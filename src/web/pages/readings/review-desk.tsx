@@ -3,7 +3,12 @@ import { Button } from '@mantine/core';
 import { Link } from '@tanstack/react-router';
 import { useMemo, useState } from 'react';
 import type { ReviewFact, Span } from '../../../features/readings/contract.ts';
-import { factOfSelection, findNeighbour, stateOf } from '../../../features/readings/rules.ts';
+import {
+  factOfSelection,
+  findNeighbour,
+  stateOf,
+  withWordsBefore,
+} from '../../../features/readings/rules.ts';
 import { Dialog } from '../../components/dialog.tsx';
 import { LinkButton } from '../../components/link-button.tsx';
 import { toast } from '../../components/undo-toast.tsx';
@@ -31,8 +36,8 @@ export function ReviewDesk({ reading }: { reading: Reading }) {
   const work = useReview(reading);
   const { review, saved, flush } = work;
   const names = useNames(reading, review);
-  const { fact: firstId, from } = readingRoute.useSearch();
-  const selection = useFactSelection(review, firstId);
+  const { fact: firstId, tab: firstTab, from } = readingRoute.useSearch();
+  const selection = useFactSelection(review, firstId, firstTab);
   const [open, setOpen] = useState<OpenDialog>(null);
   const actions = useFactActions({ reading, work, names: names.names, selection, onOpen: setOpen });
   const tally = useMemo(() => tallyOf(review, reading, names.names), [review, reading, names.names]);
@@ -49,15 +54,17 @@ export function ReviewDesk({ reading }: { reading: Reading }) {
     // The user may have claimed the figures of this place for the body.
     const beside = findNeighbour(reading.text, fact, facts)?.fact;
     const unitId = beside && placeOf(beside) === fact.place ? stateOf(review, beside.id).unitId : null;
-    actions.put({ [fact.id]: { status: 'open', fact, unitId } });
-    selection.goTab('measures', fact.id);
-    setOpen({ what: 'edit', fact });
+    setOpen({ what: 'add', fact, unitId });
+  };
+  const showAdded = (id: string) => {
+    if (selection.tab !== 'unread') selection.goTab('measures', id);
     toast(t('factAdded'));
   };
   const text = (
     <TextPane
       text={reading.text}
       facts={selection.facts}
+      unread={selection.unread}
       review={review}
       selected={selection.selected}
       onSelect={selection.showFact}
@@ -100,6 +107,7 @@ export function ReviewDesk({ reading }: { reading: Reading }) {
           names={names.names}
           tab={selection.tab}
           shown={selection.shown}
+          unread={selection.unread}
           selected={selection.selected}
           onTab={selection.goTab}
           onSelect={selection.select}
@@ -107,10 +115,18 @@ export function ReviewDesk({ reading }: { reading: Reading }) {
           onAction={actions.onAction}
           onChoose={actions.onChoose}
           onAnswer={(id, answer) => actions.put({ [id]: { status: 'open', answer } })}
+          onAdd={(passage) => addFact(withWordsBefore(reading.text, passage))}
           onKeys={() => setOpen({ what: 'keys' })}
         />
       </div>
-      <FactDialogs reading={reading} open={open} onClose={close} actions={actions} names={names} />
+      <FactDialogs
+        reading={reading}
+        open={open}
+        onClose={close}
+        onAdded={showAdded}
+        actions={actions}
+        names={names}
+      />
       <KeysDialog opened={open?.what === 'keys'} onClose={close} />
       <Dialog opened={open?.what === 'save'} onClose={close} title={t('saveTitle')} size={680}>
         <SaveForm reading={reading} tally={tally} onClose={close} flush={flush} />
@@ -123,28 +139,32 @@ type DialogsProps = {
   reading: Reading;
   open: OpenDialog;
   onClose: () => void;
+  onAdded: (id: string) => void;
   actions: FactActions;
   names: Names;
 };
 
-/** Correcting a fact, and selecting its indicator. */
-function FactDialogs({ reading, open, onClose, actions, names }: DialogsProps) {
-  const edited = open?.what === 'edit' ? open.fact : null;
+/** Adding or correcting a fact, and selecting its indicator. */
+function FactDialogs({ reading, open, onClose, onAdded, actions, names }: DialogsProps) {
+  const edited = open?.what === 'edit' || open?.what === 'add' ? open.fact : null;
   const linked = open?.what === 'link' && open.fact.kind === 'measure' ? open.fact : null;
   return (
     <>
       <EditDialog
-        readingId={reading.id}
+        reading={reading}
         fact={edited}
+        isNew={open?.what === 'add'}
         registered={edited?.kind === 'document' ? (reading.registered[edited.symbol] ?? []) : []}
         onClose={onClose}
         onSave={(fact, documentId) => {
           actions.setState(fact.id, {
             fact,
             status: 'accepted',
+            ...(open?.what === 'add' && { unitId: open.unitId }),
             ...(placeOf(fact) !== placeOf(edited) && { unitId: null }),
             ...(documentId && { link: { to: 'document', documentId } }),
           });
+          if (open?.what === 'add') onAdded(fact.id);
           onClose();
         }}
       />

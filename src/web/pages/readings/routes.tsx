@@ -10,9 +10,10 @@ const readingsRoute = createRoute({
 export const readingRoute = createRoute({
   getParentRoute: () => shellRoute,
   path: '/readings/$id',
-  // `fact` is selected first; `from` names the page to return to.
-  validateSearch: (search: Record<string, unknown>): { fact?: string; from?: 'year' } => ({
+  // `fact` or `tab` is selected first; `from` names the page to return to.
+  validateSearch: (search: Record<string, unknown>): { fact?: string; tab?: 'unread'; from?: 'year' } => ({
     ...(typeof search.fact === 'string' && { fact: search.fact }),
+    ...(search.tab === 'unread' && { tab: 'unread' }),
     ...(search.from === 'year' && { from: 'year' }),
   }),
   component: lazyRouteComponent(() => import('./review-page.tsx'), 'ReviewPage'),

@@ -2,7 +2,7 @@
 // 300 kB of text again.
 import { Button } from '@mantine/core';
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { ReviewFact, Span } from '../../../features/readings/contract.ts';
+import type { ReviewFact, Span, UnreadPassage } from '../../../features/readings/contract.ts';
 import { findTextTables, markCells, type Review } from '../../../features/readings/rules.ts';
 import { useWords } from '../../i18n.ts';
 import { tonesOf } from './fact-tones.ts';
@@ -15,13 +15,14 @@ const PICKS = ['mouseup', 'touchend', 'keyup'] as const;
 type Props = {
   text: string;
   facts: readonly ReviewFact[];
+  unread: readonly UnreadPassage[];
   review: Review;
   selected: string | null;
   onSelect: (id: string) => void;
   onAdd: (span: Span) => void;
 };
 
-export function TextPane({ text, facts, review, selected, onSelect, onAdd }: Props) {
+export function TextPane({ text, facts, unread, review, selected, onSelect, onAdd }: Props) {
   const t = useWords(words);
   const pane = useRef<HTMLDivElement>(null);
   const [picked, setPicked] = useState<{ span: Span; top: number } | null>(null);
@@ -29,15 +30,19 @@ export function TextPane({ text, facts, review, selected, onSelect, onAdd }: Pro
   const marks = useMemo(() => {
     const inCells = markCells(tables, facts);
     // Of a long group of tasks only the beginning is highlighted, otherwise most of the page would be.
-    return facts.flatMap((fact) =>
+    const ofFacts = facts.flatMap((fact) =>
       (inCells.get(fact.id) ?? fact.marks).map((mark) => ({
         id: fact.id,
         start: mark.start,
         end: fact.kind === 'task_group' ? beginningOf(text, mark) : mark.end,
       })),
     );
-  }, [text, tables, facts]);
-  const tones = useMemo(() => tonesOf(review, facts), [facts, review]);
+    return [...ofFacts, ...unread.map((one) => ({ ...one, end: beginningOf(text, one) }))];
+  }, [text, tables, facts, unread]);
+  const tones = useMemo(
+    () => new Map([...tonesOf(review, facts), ...unread.map(({ id }) => [id, 'u'] as const)]),
+    [facts, unread, review],
+  );
 
   useSelectedMark(pane, selected);
   useTextEvents(pane, onSelect, () => setPicked(selectedSpan(pane.current)));

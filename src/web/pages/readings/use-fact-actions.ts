@@ -21,7 +21,11 @@ import type { Names } from './use-names.ts';
 import type { Reading, useReview } from './use-review.ts';
 import { words } from './words.ts';
 
-export type OpenDialog = { what: 'edit' | 'link'; fact: ReviewFact } | { what: 'save' | 'keys' } | null;
+export type OpenDialog =
+  | { what: 'edit' | 'link'; fact: ReviewFact }
+  | { what: 'add'; fact: ReviewFact; unitId: FactState['unitId'] }
+  | { what: 'save' | 'keys' }
+  | null;
 export const newFactId = () => `n-${crypto.randomUUID()}`;
 
 type Options = {

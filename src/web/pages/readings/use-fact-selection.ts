@@ -1,10 +1,19 @@
-// The list of facts that is shown and the selected fact.
+// The list that is shown, and the selected fact or unread passage.
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import { KINDS_OF_TAB, listFacts, listTab, type Review } from '../../../features/readings/rules.ts';
-import { type ReviewTab, TABS } from './facts-pane.tsx';
+import {
+  KINDS_OF_TAB,
+  listFacts,
+  listTab,
+  listUnread,
+  type Review,
+} from '../../../features/readings/rules.ts';
+import { FACT_TABS, type ReviewTab, TABS } from './facts-pane.tsx';
+
+const factsOf = (review: Review, tab: ReviewTab) =>
+  tab === 'findings' || tab === 'unread' ? [] : listTab(review, tab);
 
 const firstOf = (review: Review, tab: ReviewTab): string | null =>
-  tab === 'findings' ? null : (listTab(review, tab)[0]?.id ?? null);
+  (tab === 'unread' ? listUnread(review.findings) : factsOf(review, tab))[0]?.id ?? null;
 
 const focusCard = (id: string): void => {
   const card = document.querySelector<HTMLElement>(`[data-card="${CSS.escape(id)}"]`);
@@ -12,14 +21,20 @@ const focusCard = (id: string): void => {
   card?.scrollIntoView({ block: 'nearest' });
 };
 
-export const useFactSelection = (review: Review, firstId?: string) => {
-  const [tab, setTab] = useState(() => TABS.find((one) => firstOf(review, one) !== null) ?? 'measures');
+export const useFactSelection = (review: Review, firstId?: string, firstTab?: ReviewTab) => {
+  const [tab, setTab] = useState(
+    () => firstTab ?? TABS.find((one) => firstOf(review, one) !== null) ?? 'measures',
+  );
   const [wanted, setWanted] = useState(() => firstOf(review, tab));
   const facts = useMemo(() => listFacts(review), [review]);
   const byId = useMemo(() => new Map(facts.map((fact) => [fact.id, fact])), [facts]);
-  const shown = useMemo(() => (tab === 'findings' ? [] : listTab(review, tab)), [review, tab]);
+  const shown = useMemo(() => factsOf(review, tab), [review, tab]);
+  const unread = useMemo(() => listUnread(review.findings), [review.findings]);
+  const isUnread = useCallback((id: string) => unread.some((one) => one.id === id), [unread]);
+  const cards = tab === 'unread' ? unread : shown;
   // The selected fact may have been removed by undo; then select the first one.
-  const selected = wanted !== null && byId.has(wanted) ? wanted : (shown[0]?.id ?? null);
+  const selected =
+    wanted !== null && (byId.has(wanted) || isUnread(wanted)) ? wanted : (cards[0]?.id ?? null);
   const select = useCallback((id: string | null) => {
     setWanted(id);
     if (id) requestAnimationFrame(() => focusCard(id));
@@ -28,13 +43,13 @@ export const useFactSelection = (review: Review, firstId?: string) => {
   const showFact = useCallback(
     (id: string) => {
       const kind = byId.get(id)?.kind;
-      const home = TABS.find(
-        (one) => one !== 'findings' && (KINDS_OF_TAB[one] as readonly (string | undefined)[]).includes(kind),
-      );
+      const home = isUnread(id)
+        ? 'unread'
+        : FACT_TABS.find((one) => (KINDS_OF_TAB[one] as readonly (string | undefined)[]).includes(kind));
       if (home) setTab(home);
       select(id);
     },
-    [byId, select],
+    [byId, isUnread, select],
   );
   const first = useRef(firstId);
   useEffect(() => {
@@ -46,6 +61,7 @@ export const useFactSelection = (review: Review, firstId?: string) => {
     facts,
     byId,
     shown,
+    unread,
     selected,
     select,
     showFact,
@@ -54,8 +70,8 @@ export const useFactSelection = (review: Review, firstId?: string) => {
       setWanted(id);
     },
     step: (by: 1 | -1) => {
-      const at = shown.findIndex((fact) => fact.id === selected);
-      const next = shown[Math.max(0, Math.min(shown.length - 1, at + by))];
+      const at = cards.findIndex(({ id }) => id === selected);
+      const next = cards[Math.max(0, Math.min(cards.length - 1, at + by))];
       if (next) select(next.id);
     },
   };

@@ -156,6 +156,7 @@ function DocumentRow({ paper, data }: { paper: YearPaper; data: YearPapers }) {
         </Link>
         {paper.isWithdrawn && <span className="tag">{t('withdrawnMark')}</span>}
         <FrameButton paper={paper} data={data} />
+        <UnreadLink paper={paper} />
       </th>
       {columns.length > 0 && (
         <td className={contained.length > 0 ? 'k-strip' : 'k-strip none'}>
@@ -189,6 +190,18 @@ function DocumentRow({ paper, data }: { paper: YearPaper; data: YearPapers }) {
         <span className="tag warn">{waiting}</span>
       </Count>
     </tr>
+  );
+}
+
+function UnreadLink({ paper: { unread, title, readingId, documentId } }: { paper: YearPaper }) {
+  const t = useWords(words);
+  if (!unread) return null;
+  const children = t('unread', { count: unread });
+  const link = { className: 'small frame', 'aria-label': `${children}: ${title}`, children };
+  return documentId ? (
+    <Link {...link} to="/documents/$id" params={{ id: documentId }} hash="unread" />
+  ) : (
+    <Link {...link} to="/readings/$id" params={{ id: readingId }} search={{ tab: 'unread', from: 'year' }} />
   );
 }
 
