@@ -9,6 +9,7 @@ export { findMeantSide } from './linking/forms.ts';
 export { candidateOf, indexNames } from './linking/name-index.ts';
 export { isOtherStandard } from './linking/other-standard.ts';
 export { type Suggested, suggestIndicators } from './linking/suggest.ts';
+export { areOutputAndValueAdded } from './linking/value-added.ts';
 export { getHome, getHomeUnit } from './queries/home.ts';
 export { packFacts, unpackFacts } from './queries/pack-facts.ts';
 export { listPlanned } from './queries/planned.ts';

@@ -34,6 +34,13 @@ it.each([
     ],
   ],
   [
+    'the value added of a sector, for a target of its output',
+    ['GRDP tăng 8%', 'Giá trị sản xuất nông, lâm nghiệp và thủy sản tăng 3,5%'],
+    [
+      'GRDP năm 2024 tăng 8,2%. Khu vực nông, lâm nghiệp và thủy sản tăng 3,41%, đóng góp 0,6 điểm phần trăm.',
+    ],
+  ],
+  [
     'a rank',
     ['Có thêm 11 xã đạt chuẩn nông thôn mới'],
     [

@@ -4,7 +4,7 @@ import { convertMeasure } from '../../../kernel/measure.ts';
 import { meaningOf } from '../../../kernel/name-meaning.ts';
 import type { YearResult } from '../../../kernel/stated.ts';
 import { isRestatementOf, isRoundingOf } from '../../document-figures/index.ts';
-import { isBeyondRevision } from '../../readings/index.ts';
+import { areOutputAndValueAdded, isBeyondRevision } from '../../readings/index.ts';
 import { withoutOwnPlace } from './own-place.ts';
 import { officialUnit } from './stated.ts';
 
@@ -112,7 +112,7 @@ const isGrowthOf = (amount: Named, rate: Named): boolean =>
   amount.core.join() === rate.core.join() &&
   amount.result.unit !== '%' &&
   rate.result.unit === '%' &&
-  !isOutputAndValueAdded(amount, rate) &&
+  !areOutputAndValueAdded([amount.result, rate.result], amount.hasGrdp === true) &&
   // A growth alone is at constant prices, unless it says otherwise.
   (amount.result.priceBasis !== 'current' || rate.result.priceBasis === 'current') &&
   grows(rate.result) &&
@@ -149,26 +149,12 @@ const roundsGrowth = (exact: Named, rough: Named): boolean => {
   );
 };
 
-const OF_ACCOUNTS = /giá trị (?:tăng thêm|gia tăng)|GRDP/iu;
-const SECTOR = /^(?:tốc độ tăng(?: trưởng)? |tăng trưởng )?khu vực /iu;
-
-/** A sector's part in the growth of the GRDP is of its value added, which grows otherwise than its output. */
-const isOutputAndValueAdded = (...pair: Named[]): boolean =>
-  pair.some(({ words }) => words.includes('=GTSX')) &&
-  pair.some(
-    ({ words, result, hasGrdp }) =>
-      !words.includes('=GTSX') &&
-      (OF_ACCOUNTS.test(result.name) ||
-        (hasGrdp && SECTOR.test(result.name)) ||
-        result.relations.some(({ type }) => type === 'contribution_pp')),
-  );
-
 const isRevised = (a: Named, b: Named): boolean => {
   const [x, y] = valuesOf(a.result, b.result) ?? [];
   return (
     a.core.length > 0 &&
     a.core.join() === b.core.join() &&
-    !isOutputAndValueAdded(a, b) &&
+    !areOutputAndValueAdded([a.result, b.result], a.hasGrdp === true) &&
     a.result.source.documentId !== b.result.source.documentId &&
     x !== undefined &&
     y?.minus(x).abs().lte(x.abs().times(MOST_REVISED)) === true

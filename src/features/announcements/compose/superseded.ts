@@ -5,6 +5,7 @@ import { foldName } from '../../../kernel/name-meaning.ts';
 import type { YearResult } from '../../../kernel/stated.ts';
 import { isRoundingOf, isTableRow } from '../../document-figures/index.ts';
 import {
+  areOutputAndValueAdded,
   candidateOf,
   indexNames,
   isBeyondRevision,
@@ -43,18 +44,12 @@ const isOfSameSize = (later: YearResult, { value, unit }: YearResult): boolean =
   return unit === '%' || amount === null || value === null || !isBeyondRevision(amount, value, '%');
 };
 
-const OUTPUT = /giá trị sản xuất|GTSX/iu;
-const VALUE_ADDED = /giá trị (?:tăng thêm|gia tăng)/iu;
-
-const isOutputAndValueAdded = (...pair: YearResult[]): boolean =>
-  [OUTPUT, VALUE_ADDED].every((words) => pair.some(({ name }) => words.test(name)));
-
 const canRevise = (later: YearResult, estimate: YearResult): boolean =>
   later.source.documentId !== estimate.source.documentId &&
   isNewer(later, estimate) &&
   later.value !== estimate.value &&
   isOfSameSize(later, estimate) &&
-  !isOutputAndValueAdded(later, estimate) &&
+  !areOutputAndValueAdded([later, estimate], false) &&
   (later.change === 'by') === (estimate.change === 'by') &&
   isGrowthFigure(later) === isGrowthFigure(estimate) &&
   (later.priceBasis ?? estimate.priceBasis) === (estimate.priceBasis ?? later.priceBasis) &&

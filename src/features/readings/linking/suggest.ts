@@ -29,6 +29,7 @@ import {
   repeatsLaterAim,
   revisesItsResult,
 } from './sizes.ts';
+import { isOutput, isValueAdded } from './value-added.ts';
 
 export type Suggested = { id: string; why: 'learned' | 'name' } & Pick<
   Suggestion,
@@ -145,8 +146,8 @@ const nameScore = (wanted: Wanted, name: Named, of: Candidate, one: Named, like:
   if (like > 0 && isSameButForPrices(wanted, name.meanings.plain, one.meanings.plain, of)) return 0.8;
   const isOpen = of.results?.has(wanted.narratedFor ?? '') !== true;
   const [stated, own] = [name.meanings.plain, one.meanings.plain];
-  const isOutput = !isPercent(of.unit) && isOutputOf(stated, own);
-  if (isOpen && (isOutput || isCalledIncome(stated, own)) && isNearPlan(wanted, of)) return NEAR_PLAN;
+  const isSectorOutput = !isPercent(of.unit) && isOutputOf(stated, own);
+  if (isOpen && (isSectorOutput || isCalledIncome(stated, own)) && isNearPlan(wanted, of)) return NEAR_PLAN;
   const isUsualName =
     isFirstSector(name, own) || isPoorAndNearPoor(stated, one) || isUnderweight(stated, own);
   if (isUsualName && isNearPlan(wanted, of)) return NEAR_PLAN;
@@ -220,19 +221,11 @@ const isLevelOfFall = (wanted: Wanted, { nameVi, unit }: Candidate): boolean =>
     isPlainPovertyRate(wanted)) &&
   (/^mức giảm /iu.test(nameVi) || (/^giảm /iu.test(nameVi) && unit.startsWith('điểm')));
 
-const OUTPUT = /giá trị sản xuất|GTSX/iu;
-
 /** The value added of industry grows otherwise than the index of its production. */
-const isValueAdded = ({ name }: Wanted, indicator: string): boolean =>
+const isValueAddedOfIndex = ({ name }: Wanted, indicator: string): boolean =>
   /giá trị (?:tăng thêm|gia tăng)/iu.test(name) &&
   /chỉ số sản xuất|IIP/iu.test(indicator) &&
   !/chỉ số|IIP/iu.test(name);
-
-/** A province states its sectors as parts of the GRDP, which grow otherwise than their output. */
-const isPartOfGrdp = ({ name, clause = '' }: Wanted, indicator: string, ownPlace: string | null): boolean =>
-  OUTPUT.test(indicator) &&
-  !OUTPUT.test(`${name} ${clause}`) &&
-  (/góp [\d,]+ điểm/u.test(clause) || (/^khu vực /iu.test(name) && /^tỉnh /iu.test(ownPlace ?? '')));
 
 /**
  * `failed`: the targets of the figure's name whose plan is far above it. The user is asked about them rather than about an
@@ -253,6 +246,7 @@ const rankIndicators = (index: NameIndex, wanted: Wanted, learned: readonly stri
   const weights = new Map(name.words.map((word) => [word, index.weight(word)]));
   const all = sumOf(weights.values());
   const failed = new Set<string>();
+  const isProvince = /^tỉnh /iu.test(index.ownPlace ?? '');
   const scored = index.candidates.flatMap(({ of, names, stated }): Suggested[] => {
     // Its size proves nothing, and one other word makes it another target.
     if (isYesNo(of.unit) || isYesNo(wanted.unit))
@@ -270,8 +264,8 @@ const rankIndicators = (index: NameIndex, wanted: Wanted, learned: readonly stri
     }
     if (
       isLevelOfFall(wanted, of) ||
-      isPartOfGrdp(wanted, of.nameVi, index.ownPlace) ||
-      [isPointsOfShare, isValueAdded, isLeftOut].some((isOther) => isOther(wanted, of.nameVi))
+      (isOutput(of.nameVi) && isValueAdded(wanted, isProvince)) ||
+      [isPointsOfShare, isValueAddedOfIndex, isLeftOut].some((isOther) => isOther(wanted, of.nameVi))
     )
       return [];
     // A later figure under the same words, and of the same size, follows the earlier one to its indicator.

@@ -3,7 +3,7 @@
 import { decimal } from '../../../kernel/decimal.ts';
 import { isPercent } from '../../../kernel/measure.ts';
 import { isTableRow } from '../../document-figures/index.ts';
-import { isOtherStandard } from '../../readings/index.ts';
+import { areOutputAndValueAdded, isOtherStandard } from '../../readings/index.ts';
 import type { Found } from './find.ts';
 import type { Target } from './target.ts';
 
@@ -23,6 +23,13 @@ const isResultOfOtherTarget: Check = ({ numeral }, target, targets) =>
 
 const hasOtherOfficialName: Check = ({ figure }, { name, result }) =>
   result !== null && figure !== null && isOtherStandard(figure.name, name);
+
+const isOtherAccount: Check = ({ figure }, target, targets) =>
+  figure !== null &&
+  areOutputAndValueAdded(
+    [figure, { name: target.name }],
+    targets.some(({ name }) => name.includes('GRDP')),
+  );
 
 const isRank: Check = ({ numeral }, { unit }) =>
   !/hạng|bậc|thứ/u.test(unit) && /(?:thứ|hạng) $/u.test(numeral?.before ?? '');
@@ -59,6 +66,7 @@ const isInColumnOfOtherYear: Check = ({ figure }, { year }) =>
 const CHECKS = [
   isResultOfOtherTarget,
   hasOtherOfficialName,
+  isOtherAccount,
   isRank,
   isExcess,
   isRemainder,
