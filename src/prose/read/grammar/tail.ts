@@ -126,7 +126,8 @@ export function readBase(
   if (versus && noun.t === 'lex' && noun.lex.cls === 'aim' && noun.key.startsWith('mục tiêu'))
     return planBase(items, i, start);
   if (!versus && noun.t === 'lex' && noun.key === 'mục tiêu') return planBase(items, i, start);
-  if (noun.t === 'lex' && noun.lex.cls === 'prior') return priorBase(items, i, start);
+  if (noun.t === 'lex' && noun.lex.cls === 'prior')
+    return !versus && datesRate(items, i) ? null : priorBase(items, i, start);
   // "gấp 2 lần năm 2020"
   if (noun.t === 'time' && noun.time.aside === true && items[i - 1]?.t === 'figure')
     return priorBase(items, i, start);
@@ -158,6 +159,15 @@ export function readBase(
   const time = timeAfterGrowthWords(items, i);
   if (time !== null) return priorBase(items, time, start);
   return monthBase(items, i, start) ?? otherBase(items, i, start);
+}
+
+/** "Tỷ lệ hộ nghèo là 4,6% [năm ngoái]" is last year's rate, and no share of it. */
+function datesRate(items: readonly Item[], at: number): boolean {
+  const rate = items[at - 1];
+  const isRate = rate?.t === 'figure' && rate.figure.unit.kind === 'percent';
+  return (
+    isRate && Number(rate.figure.value) < MOST_RATE && /^(?:là|còn|ở mức)$/.test(items[at - 2]?.key ?? '')
+  );
 }
 
 /** "23,4%/KH 25%", "tăng 8%/KH tăng 4%": the plan follows the stroke, so the result is no share of it. */

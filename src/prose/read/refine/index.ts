@@ -3,6 +3,7 @@ import type { Step } from '../site.ts';
 import { NAME_STEPS } from './names/index.ts';
 import { markNarratedFalls, markNarratedGrowth } from './narrated-growth.ts';
 import { PERIOD_STEPS } from './periods/index.ts';
+import { dateByPastBehind } from './periods/past-behind.ts';
 import { addRankTargets } from './rank-targets.ts';
 import { addLeadingRanks, addRanks, preferRanksToMoves } from './ranks.ts';
 import { RELATION_STEPS } from './relations/index.ts';
@@ -15,6 +16,8 @@ const STEPS = [
   preferRanksToMoves,
   ...NAME_STEPS,
   ...RELATION_STEPS,
+  // After the levels that a result is compared with have become its relations.
+  dateByPastBehind,
   addLeadingRanks,
   addRankTargets,
 ];

@@ -76,9 +76,6 @@ const WORDINGS: readonly Wording[] = [
   ),
 ];
 
-/** "đạt 900 tỷ đồng [vào năm ngoái]". */
-const BEHIND = /^[\d.,]+(?:%|(?: [A-Za-zÀ-ỹ]+){1,3}) (?:vào|trong|hồi) năm ngoái(?=[,;.]| và )/u;
-
 /** Few sentences have one of these. */
 const MAY_HAVE_TIME =
   /năm (?:trước|kia|liền|ngoái)|(?:\d|một|hai|ba|bốn|năm|sáu|bảy|tám|chín|mười|mươi|giữa|nửa|cuối|của) năm(?! \d)|thập|nhiệm kỳ|giai đoạn|khóa|quý đầu|cuối cùng|tuần cuối|niên độ|tháng,|điểm (?:ngày )?3/u;
@@ -145,7 +142,6 @@ export function dateWordedTimes(drafts: readonly Draft[], prose: Prose): void {
     const at = draft.at ?? draft.start;
     const start = Math.max(sentences[draft.sentence]?.start ?? 0, at - REACH);
     const before = unwrap(text.slice(start, at).toLowerCase());
-    if (!draft.growth && BEHIND.test(text.slice(at, at + 60))) draft.period = String(today - 1);
     const behind =
       readBehind(draft, prose, year) ?? (isYearlyFlow(draft) ? readSum(draft, prose, before, year) : null);
     if (behind !== null && parsePeriod(behind) !== null) draft.period = behind;
