@@ -54,3 +54,8 @@ test.each([
 ])('the percentage of "%s" is a %s', (text, type) =>
   expect(measuresOf(text)[0]?.relations).toMatchObject([{ type }]),
 );
+
+test('a rank keeps the growth that follows it', () => {
+  const [growth] = measuresOf('Tăng trưởng kinh tế xếp thứ 6/34 tỉnh, thành phố, với mức tăng 10,2%.');
+  expect(growth?.relations).toContainEqual(expect.objectContaining({ type: 'yoy_pct', value: '10.2' }));
+});

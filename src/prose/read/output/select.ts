@@ -104,7 +104,8 @@ const sameRelations = (a: Draft, b: Draft): boolean =>
 const isRankOfNothing = ({ value, valueMin, relations, indicator }: Draft): boolean =>
   value === undefined &&
   valueMin === undefined &&
-  relations[0]?.type === 'rank' &&
+  relations.length > 0 &&
+  relations.every(({ type }) => type === 'rank') &&
   !/\p{Lu}{3}|[Cc]hỉ số|[Xx]ếp hạng|[Cc]ải cách|[Nn]ăng lực|[Cc]huyển đổi/u.test(indicator) &&
   !namesQuantity(indicator);
 
