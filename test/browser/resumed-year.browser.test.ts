@@ -96,3 +96,35 @@ it('plans a conference for the shown year, and warns before opening one without 
       .waitFor();
   });
 });
+
+it('compares a late document with the saved result, on the page of the year and in its own review', async () => {
+  await app.withPage('vanphong', WIDE, async (page) => {
+    await upload(page, '2020');
+    await press(page, 'Đã thông qua');
+    await page.getByLabel('Ngày thông qua').fill('09/12/2019');
+    await press(page, /^Lưu 2 chỉ tiêu/);
+    await page.getByText(/^Đã lưu 2 chỉ tiêu/).waitFor();
+
+    await page.getByRole('link', { name: 'Thêm văn bản' }).click();
+    const late =
+      'Ngày 30 tháng 12 năm 2020\nBÁO CÁO\nSố thu năm 2020\n\nThu ngân sách nhà nước đạt 3.950 tỷ đồng.';
+    await page
+      .locator('input[type=file]')
+      .setInputFiles({ name: 'so-thu.txt', mimeType: 'text/plain', buffer: Buffer.from(late) });
+    const question = page.getByRole('heading', { name: /4\.350 tỷ đồng hay 3\.950 tỷ đồng/ });
+    await question.waitFor();
+
+    await page.getByRole('rowheader').getByRole('link', { name: 'Số thu năm 2020' }).click();
+    await press(page, /^Lưu \d+ dữ kiện/);
+    await page.getByText('nhưng văn bản ngày 20/12/2020 nêu 4.350 tỷ đồng').waitFor();
+    await expectUsable(page);
+    await page.getByRole('link', { name: 'So sánh và chọn số đúng' }).click();
+    await question.waitFor();
+
+    await page
+      .getByRole('rowheader')
+      .getByRole('link', { name: /Kết quả nhiệm vụ/ })
+      .click();
+    await page.getByText('Số liệu đã lưu từ văn bản này').waitFor();
+  });
+});

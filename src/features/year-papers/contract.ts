@@ -214,7 +214,10 @@ export const YearPapers = z.object({
     .nullable(),
   /** The place to which the figures belong. */
   ownPlace: z.string(),
+  /** A compound target has a column for each of its parts. */
   columns: z.array(YearColumn),
+  /** The number of targets, with a compound one counted once. */
+  targetCount: z.number().int(),
   papers: z.array(YearPaper),
   questions: z.array(Question),
   /** Empty until the resolution is adopted. */
@@ -257,6 +260,8 @@ export const contract = {
       year: Year.optional(),
       /** Without a year: consider only documents processed since then. */
       readSince: Instant.optional(),
+      /** Without a year: that of this reading. */
+      readingId: Id.optional(),
     }),
     output: YearPapers,
   }),

@@ -76,7 +76,8 @@ describe('a compound target', () => {
     );
     expect(counting).toMatchObject({ statedTotal: 3, isProposed: true });
     expect(must(await save())).toMatchObject({ targets: 3, resolution: { status: 'adopted' } });
-    const { columns } = await open();
+    const { columns, targetCount } = await open();
+    expect(targetCount).toBe(3);
     expect(columns.map(({ result }) => result?.value)).toEqual(['4410', '3780', '53040', '263500', '42.3']);
     expect(must(await world.call('nga', assessments.getTarget, { id: columns[3]!.targetId! })).row.band).toBe(
       'over_80',

@@ -1,6 +1,7 @@
 // Compares the documents of a year, without a database: what each contains, the questions to the user, and the result
 // of the year.
 export * from './rules/adjustments.ts';
+export { listYearResults } from './rules/ask-between.ts';
 export { decidesFigures } from './rules/ask-within.ts';
 export * from './rules/columns.ts';
 export * from './rules/corrections.ts';
@@ -12,6 +13,7 @@ export * from './rules/plan-choices.ts';
 export * from './rules/questions.ts';
 export * from './rules/rate-columns.ts';
 export * from './rules/repeated-plans.ts';
+export * from './rules/rival-pairs.ts';
 export * from './rules/setting.ts';
 export * from './rules/table.ts';
 export * from './rules/years.ts';

@@ -20,12 +20,18 @@ import {
   type Papers,
   withdraw,
 } from './answers.ts';
-import { extentIn, type Figure, isInPlay, isPlan, toStated } from './paper.ts';
+import { extentIn, type Figure, isInPlay, isPlan, type Paper, toStated } from './paper.ts';
 import { inUnit, isSameFigure } from './same-figure.ts';
 
 /** Results of the year with a known subject, in the order of the documents. */
 export const comparable = (figures: readonly Figure[], year: number): Figure[] =>
   figures.filter((one) => one.subject && one.fact.value && !isPlan(one) && extentIn(one, year) !== 'outside');
+
+/** The body's own results of that whole year. */
+export const listYearResults = (papers: readonly Paper[], year: number): Figure[] =>
+  papers
+    .flatMap(({ figures }) => comparable(figures, year))
+    .filter((one) => one.isOwn && extentIn(one, year) === 'full');
 
 const cellOf = ({ subject, period }: Figure): string =>
   `${subject} ${period.year} ${period.fromMonth}-${period.toMonth}`;
@@ -61,10 +67,18 @@ const mostExact = (alike: readonly Figure[]): Figure =>
     digitsOf(b) > digitsOf(a) ? b : a,
   );
 
+/** Of several saved values only one is in use, and choosing another would change nothing. */
+const withoutReplaced = (papers: Papers, values: readonly Figure[][]): Figure[][] => {
+  const isSaved = (one: Figure) => isInPlay(one) && papers.get(one.readingId)?.status === 'saved';
+  const saved = values.filter((alike) => alike.some(isSaved));
+  const used = saved.findLast((alike) => alike.some(({ state }) => state.isPreferred)) ?? saved.at(-1);
+  return values.filter((alike) => alike === used || !alike.every(isSaved));
+};
+
 /** Each value with the one before it. Where that was rejected, also with the one that remained. */
-const listPairs = (figures: readonly Figure[], groupOf: (figure: Figure) => string): Pair[] =>
+const listPairs = (papers: Papers, figures: readonly Figure[], groupOf: (figure: Figure) => string): Pair[] =>
   [...Map.groupBy(figures, groupOf).values()].flatMap((cell) => {
-    const values = groupByValue(cell);
+    const values = withoutReplaced(papers, groupByValue(cell));
     return values.flatMap((newer, i) => {
       const before = values.slice(0, i);
       const remaining = before.findLastIndex((one) => one.some(isInPlay));
@@ -113,12 +127,12 @@ const revisesForecast = (papers: Papers, { older, newer, alike }: Pair): boolean
  * apart to be of the same thing.
  */
 const differingPairs = (papers: Papers, figures: readonly Figure[]): Pair[] => [
-  ...listPairs(figures, (one) => `${cellOf(one)} ${one.fact.measureKind}`).filter(
+  ...listPairs(papers, figures, (one) => `${cellOf(one)} ${one.fact.measureKind}`).filter(
     (pair) =>
       isSameFigure(pair.older.fact, pair.newer.fact) === false &&
       (!revisesForecast(papers, pair) || isFarApart(pair)),
   ),
-  ...listPairs(figures, cellOf).filter(
+  ...listPairs(papers, figures, cellOf).filter(
     (pair) => pair.older.fact.measureKind !== pair.newer.fact.measureKind && isFarApart(pair),
   ),
 ];

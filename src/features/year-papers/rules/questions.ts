@@ -3,7 +3,7 @@ import { firstOf } from '../../../kernel/must-get.ts';
 import { SURE } from '../../readings/rules.ts';
 import type { Question } from '../contract.ts';
 import type { Drafted, Papers } from './answers.ts';
-import { askFalls, askTwoPapers, comparable } from './ask-between.ts';
+import { askFalls, askTwoPapers, comparable, listYearResults } from './ask-between.ts';
 import { askLinks } from './ask-links.ts';
 import { askListed } from './ask-listed.ts';
 import { askDoubtful, askFinding, askPlaces, askTwoPlans, askYear } from './ask-within.ts';
@@ -47,9 +47,21 @@ const targetsFirst = (
   ];
 };
 
-/** `papers` must be sorted by date. */
-export const askQuestions = (papers: readonly Paper[], columns: readonly Column[], year: number): Asked => {
-  const byId: Papers = new Map(papers.map((paper) => [paper.id, paper]));
+/** A report can give last year's result beside this year's, and saving it would change that year's ratings. */
+const listRestated = (papers: readonly Paper[], earlier: readonly Paper[], year: number): Figure[] => {
+  const saved = listYearResults(earlier, year);
+  const subjects = new Set(saved.map(({ subject }) => subject));
+  return [...saved, ...listYearResults(papers, year).filter(({ subject }) => subjects.has(subject))];
+};
+
+/** `papers` must be sorted by date, as must `earlier`, the saved ones of the year before. */
+export const askQuestions = (
+  papers: readonly Paper[],
+  columns: readonly Column[],
+  year: number,
+  earlier: readonly Paper[] = [],
+): Asked => {
+  const byId: Papers = new Map([...earlier, ...papers].map((paper) => [paper.id, paper]));
   const drafts = papers.filter(({ status }) => status === 'draft');
   const asked: Drafted[] = [];
   const taken = new Set<string>();
@@ -87,7 +99,7 @@ export const askQuestions = (papers: readonly Paper[], columns: readonly Column[
   take(
     askTwoPapers(
       byId,
-      known.filter((one) => !waiting.has(keyOf(one))),
+      [...known, ...listRestated(papers, earlier, year - 1)].filter((one) => !waiting.has(keyOf(one))),
     ),
   );
   take(askFalls(byId, known.filter(isFree)));

@@ -7,7 +7,7 @@ import { getChosenAdjustments } from '../rules.ts';
 import { openYear } from './open-year.ts';
 
 export const adjustYearTargets: Verb<typeof contract.adjustYearTargets> = async (ctx, input) => {
-  const { view, papers } = await openYear(ctx, input.year);
+  const { view, papers } = await openYear(ctx, { year: input.year });
   if (view.resolution?.status !== 'adopted')
     throw ruleBroken('resolution_not_adopted', {
       vi: 'Năm này chưa có nghị quyết đã thông qua để điều chỉnh',

@@ -6,7 +6,7 @@ import { getChosenAdjustments } from '../rules.ts';
 import { openYear } from './open-year.ts';
 
 export const declineAdjustments: Verb<typeof contract.declineAdjustments> = async (ctx, input) => {
-  const { view, papers } = await openYear(ctx, input.year);
+  const { view, papers } = await openYear(ctx, { year: input.year });
   const offered = input.isDeclined ? view.adjustments : view.declinedAdjustments;
   const chosen = getChosenAdjustments(papers, offered, input.adjustments);
   for (const { figure } of chosen)

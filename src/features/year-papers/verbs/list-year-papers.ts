@@ -2,5 +2,5 @@ import type { Verb } from '../../slice.ts';
 import type { contract } from '../contract.ts';
 import { openYear } from './open-year.ts';
 
-export const listYearPapers: Verb<typeof contract.listYearPapers> = async (ctx, { year, readSince }) =>
-  (await openYear(ctx, year, readSince)).view;
+export const listYearPapers: Verb<typeof contract.listYearPapers> = async (ctx, input) =>
+  (await openYear(ctx, input)).view;

@@ -1,8 +1,9 @@
 // Loads the documents of a year: the response of listYearPapers, with the additional data that saving needs.
+import type { InputOf } from '../../../kernel/endpoint.ts';
 import type { Context } from '../../../store/context.ts';
 import { getOverview, measuredRows, type Scheme } from '../../assessments/index.ts';
 import { getRootUnit } from '../../indicators/index.ts';
-import type { YearPapers } from '../contract.ts';
+import type { contract, YearPapers } from '../contract.ts';
 import { listPaperHeads, type PaperHead } from '../queries.ts';
 import {
   askQuestions,
@@ -15,6 +16,7 @@ import {
   keyOf,
   listAdjustments,
   listPlanChoices,
+  listYearResults,
   proposeCounting,
   rateColumn,
   sortFigure,
@@ -38,36 +40,53 @@ const yearsOf = (heads: readonly PaperHead[]): YearPapers['years'] =>
     .filter(({ drafts }) => drafts > 0)
     .sort((a, b) => b.year - a.year);
 
+/** The saved documents of the year before, where a document under review restates one of its results. */
+const loadYearBefore = async (
+  ctx: Context,
+  heads: readonly PaperHead[],
+  papers: readonly LoadedPaper[],
+  year: number,
+): Promise<LoadedPaper[]> => {
+  const saved = heads.filter((head) => head.year === year && head.status === 'saved');
+  const drafts = papers.filter(({ status }) => status === 'draft');
+  if (saved.length === 0 || listYearResults(drafts, year).length === 0) return [];
+  return sortPapers(await loadPapers(ctx, saved, { year, resolution: null }), year);
+};
+
+const sortPapers = (papers: readonly LoadedPaper[], year: number): LoadedPaper[] =>
+  inOrder(
+    papers.map((paper) => ({
+      ...paper,
+      period: paper.reading.header.period ?? String(year),
+      startedAt: paper.reading.startedAt,
+    })),
+  );
+
 export const openYear = async (
   ctx: Context,
-  requested: number | undefined,
-  readSince = '',
+  { year: requested, readSince = '', readingId }: InputOf<typeof contract.listYearPapers>,
 ): Promise<OpenYear> => {
   const heads = await listPaperHeads(ctx.db);
   const newest = yearOfNewest(
     heads.filter(({ status, startedAt }) => status === 'draft' && startedAt >= readSince),
   );
-  const overview = await getOverview(ctx, { year: requested ?? newest ?? undefined });
+  const ofReading = heads.find(({ id }) => id === readingId)?.year;
+  const overview = await getOverview(ctx, { year: requested ?? ofReading ?? newest ?? undefined });
   const { year, resolution, scheme } = overview;
   const loaded = await loadPapers(
     ctx,
     heads.filter((head) => head.year === year),
     { year, resolution },
   );
-  const ordered = inOrder(
-    loaded.map((paper) => ({
-      ...paper,
-      period: paper.reading.header.period ?? String(year),
-      startedAt: paper.reading.startedAt,
-    })),
-  );
+  const ordered = sortPapers(loaded, year);
   const setting = ordered.find(({ setsTargets, status }) => setsTargets && status === 'draft');
   const saved = measuredRows(overview.rows).map(columnOfRow);
   const isKnown = new Set(saved.map(({ id }) => id));
   const added = setting ? columnsOfPaper(setting).filter(({ id }) => !isKnown.has(id)) : [];
   const columns = [...saved, ...added];
   const papers = ordered.map((paper) => withRepeatedPlans(paper, columns));
-  const { questions, held } = askQuestions(papers, columns, year);
+  const earlier = await loadYearBefore(ctx, heads, papers, year - 1);
+  const { questions, held } = askQuestions(papers, columns, year, earlier);
   const lines = papers.map((paper) => toLine(paper, columns, { year, held }));
   const subjects = new Set(columns.map(({ id }) => id));
   const ownReadings = papers.flatMap(({ place, reading }) => (place ? [] : reading));
@@ -94,6 +113,7 @@ export const openYear = async (
           : null,
       ownPlace: (await getRootUnit(ctx.db)).name,
       columns: rateColumns(papers, columns, { year, held, scheme }),
+      targetCount: overview.rows.length + added.length,
       papers: lines,
       questions,
       ...listAdjustments(papers, resolution?.status === 'adopted' ? columns : [], year),
@@ -118,7 +138,10 @@ const rateColumns = (
   );
   return columns.map((column) => {
     const here = sorted.filter(({ figure }) => figure.subject === column.id && figure.isOwn);
-    const waits = here.filter(({ sort }) => sort === 'wait').map(({ figure }) => extentIn(figure, year));
+    const waits = here
+      .filter(({ sort }) => sort === 'wait')
+      .map(({ figure }) => extentIn(figure, year))
+      .filter((extent) => extent !== 'outside');
     const isWhole = here.some(({ sort }) => sort === 'full');
     const preferred = here.find(({ figure, sort }) => sort === 'full' && isPreferredResult(column, figure));
     const rated = preferred ? here.filter((one) => one === preferred || !one.figure.isSaved) : here;

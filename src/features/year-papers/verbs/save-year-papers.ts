@@ -87,7 +87,7 @@ const toSaved = (
 });
 
 export const saveYearPapers: Verb<typeof contract.saveYearPapers> = async (ctx, input: Input) => {
-  const year = await openYear(ctx, input.year);
+  const year = await openYear(ctx, { year: input.year });
   const lines = new Map(year.view.papers.map((line) => [line.readingId, line]));
   const saved: SavedPaper[] = [];
   let outcome: Pick<Output, 'resolution' | 'notAdopted'> = { resolution: null, notAdopted: null };

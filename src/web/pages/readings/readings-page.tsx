@@ -16,6 +16,7 @@ import { useRead, useWrite } from '../../use-endpoint.ts';
 import { words as shared } from '../../words.ts';
 import { sortOutPictures } from './join-pictures.ts';
 import { PicturesQuestion } from './pictures-question.tsx';
+import { readingsRoute } from './routes.tsx';
 import { isBeingRead, scanText } from './scan-progress.tsx';
 import { UploadList } from './upload-list.tsx';
 import { clearSuccessful, isActive, readFiles, useUploads } from './uploads.ts';
@@ -29,6 +30,7 @@ const REFRESHES = ['/api/readings'];
 export function ReadingsPage() {
   const t = useWords(words);
   const navigate = useNavigate();
+  const { from } = readingsRoute.useSearch();
   const queries = useQueryClient();
   const uploads = useUploads();
   const [undecided, setUndecided] = useState<File[] | null>(null);
@@ -45,7 +47,7 @@ export function ReadingsPage() {
     { refetchAfter: (data) => (data?.readings.some(isBeingRead) ? 2000 : false) },
   );
   const saved = useRead(contract.listReadings, { status: 'saved' });
-  /** A single document opens its review, several open the page of the year. */
+  /** A single document opens its review, unless it was added on the page of the year. Several open that page. */
   const upload = async (files: File[]) => {
     setUndecided(null);
     const read = await readFiles(files);
@@ -53,7 +55,8 @@ export function ReadingsPage() {
     const only = read[0];
     if (!only || !isHere.current) return;
     clearSuccessful();
-    if (files.length === 1) return navigate({ to: '/readings/$id', params: { id: only.id } });
+    if (files.length === 1 && (from !== 'year' || isBeingRead(only)))
+      return navigate({ to: '/readings/$id', params: { id: only.id } });
     // The page of the year would lack the scans; the list below shows their progress.
     if (read.some(isBeingRead)) return;
     const { year } = await call(yearPapers.listYearPapers, {

@@ -129,7 +129,7 @@ export function ReviewDesk({ reading }: { reading: Reading }) {
       />
       <KeysDialog opened={open?.what === 'keys'} onClose={close} />
       <Dialog opened={open?.what === 'save'} onClose={close} title={t('saveTitle')} size={680}>
-        <SaveForm reading={reading} tally={tally} onClose={close} flush={flush} />
+        <SaveForm reading={reading} review={review} tally={tally} onClose={close} flush={flush} />
       </Dialog>
     </div>
   );

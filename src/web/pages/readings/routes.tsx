@@ -1,9 +1,11 @@
 import { createRoute, lazyRouteComponent } from '@tanstack/react-router';
 import { shellRoute } from '../../shell-route.tsx';
 
-const readingsRoute = createRoute({
+export const readingsRoute = createRoute({
   getParentRoute: () => shellRoute,
   path: '/readings',
+  validateSearch: (search: Record<string, unknown>): { from?: 'year' } =>
+    search.from === 'year' ? { from: 'year' } : {},
   component: lazyRouteComponent(() => import('./readings-page.tsx'), 'ReadingsPage'),
 });
 

@@ -1,7 +1,12 @@
 // The summary before saving: what will and will not be saved, the document, the period.
 import { SegmentedControl } from '@mantine/core';
 import { contract } from '../../../features/readings/contract.ts';
-import { type SaveForm as Fields, firstSaveForm, toCommit } from '../../../features/readings/rules.ts';
+import {
+  type SaveForm as Fields,
+  firstSaveForm,
+  type Review,
+  toCommit,
+} from '../../../features/readings/rules.ts';
 import { DOCUMENT_TYPE_CODES, typeName } from '../../../kernel/document-types.ts';
 import { VINTAGES } from '../../../kernel/figures.ts';
 import { CheckField, DayField, LongTextField, SelectField, TextField } from '../../components/fields.tsx';
@@ -12,13 +17,20 @@ import { type FormState, useForm } from '../../use-form.ts';
 import { DocumentField } from '../documents/document-field.tsx';
 import { NumberConflict } from '../documents/document-form.tsx';
 import { ResolutionFields } from './resolution-fields.tsx';
+import { RivalNote } from './rival-note.tsx';
 import type { Tally } from './tally.ts';
 import type { Reading } from './use-review.ts';
 import { words } from './words.ts';
 
-type Props = { reading: Reading; tally: Tally; flush: () => Promise<number>; onClose: () => void };
+type Props = {
+  reading: Reading;
+  review: Review;
+  tally: Tally;
+  flush: () => Promise<number>;
+  onClose: () => void;
+};
 
-export function SaveForm({ reading, tally, flush, onClose }: Props) {
+export function SaveForm({ reading, review, tally, flush, onClose }: Props) {
   const t = useWords(words);
   const form = useForm<Fields>({
     draft: `reading.${reading.id}.save`,
@@ -33,6 +45,7 @@ export function SaveForm({ reading, tally, flush, onClose }: Props) {
   return (
     <Form form={form} save={save} onCancel={onClose} submitLabel={t('save')}>
       <TallyLines tally={tally} withResolution={makesResolution} />
+      <RivalNote readingId={reading.id} review={review} />
       <DocumentFieldset form={form} />
       <div className="pair">
         <TextField label={t('mainPeriod')} required maxLength={20} {...form.field('period')} />

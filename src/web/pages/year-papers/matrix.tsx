@@ -27,7 +27,7 @@ export function Matrix({ data }: { data: YearPapers }) {
   return (
     <section className="card year-table" aria-labelledby="year-table">
       <div className="row between pad">
-        <h2 id="year-table">{columns.length ? t('table', { count: columns.length }) : t('tableBare')}</h2>
+        <h2 id="year-table">{columns.length ? t('table', { count: data.targetCount }) : t('tableBare')}</h2>
         {columns.length > 0 && (
           <p className="marks small muted">
             {KEY.map((state) => (
@@ -131,7 +131,8 @@ function DocumentRow({ paper, data }: { paper: YearPaper; data: YearPapers }) {
   const t = useWords(words);
   const f = useFormat();
   const cells = new Map(paper.cells.map((cell) => [cell.column, cell]));
-  const { targets, part, full, other, waiting } = paper.counts;
+  const { part, full, other, waiting } = paper.counts;
+  const targets = Math.max(0, paper.counts.targets - (columns.length - data.targetCount));
   const contained = columns.flatMap((column) => {
     const cell = cells.get(column.id);
     return cell ? [cellText(cell, column.name, f)] : [];
@@ -140,20 +141,7 @@ function DocumentRow({ paper, data }: { paper: YearPaper; data: YearPapers }) {
     <tr>
       <td className={paper.issuedOn ? 'k-day muted' : 'k-day muted none'}>{dayOf(paper, year, f)}</td>
       <th scope="row" className="k-paper">
-        <Link
-          to="/readings/$id"
-          params={{ id: paper.readingId }}
-          search={{ from: 'year' }}
-          className="name"
-          title={paper.title}
-        >
-          {paper.status === 'saved' && !paper.isWithdrawn && (
-            <span className="inked b-met_or_exceeded" role="img" aria-label={t('savedMark')}>
-              ✓{' '}
-            </span>
-          )}
-          {paper.title}
-        </Link>
+        <TitleLink paper={paper} />
         {paper.isWithdrawn && <span className="tag">{t('withdrawnMark')}</span>}
         <FrameButton paper={paper} data={data} />
         <UnreadLink paper={paper} />
@@ -190,6 +178,32 @@ function DocumentRow({ paper, data }: { paper: YearPaper; data: YearPapers }) {
         <span className="tag warn">{waiting}</span>
       </Count>
     </tr>
+  );
+}
+
+function TitleLink({ paper: { title, status, isWithdrawn, readingId, documentId } }: { paper: YearPaper }) {
+  const t = useWords(words);
+  if (status === 'draft' || !documentId)
+    return (
+      <Link
+        to="/readings/$id"
+        params={{ id: readingId }}
+        search={{ from: 'year' }}
+        className="name"
+        title={title}
+      >
+        {title}
+      </Link>
+    );
+  return (
+    <Link to="/documents/$id" params={{ id: documentId }} className="name" title={title}>
+      {!isWithdrawn && (
+        <span className="inked b-met_or_exceeded" role="img" aria-label={t('savedMark')}>
+          ✓{' '}
+        </span>
+      )}
+      {title}
+    </Link>
   );
 }
 

@@ -27,7 +27,8 @@ export function TargetList({ data, onSearch }: Props) {
   return (
     <section className="card pad">
       <div className="row">
-        <h2>{t('targets', { count: columns.length, year })}</h2>
+        <h2>{t('targets', { count: data.targetCount, year })}</h2>
+        {data.targetCount < columns.length && <span className="small muted">{t('targetParts')}</span>}
         {newResolution && <span className="small muted">{t('targetsNew')}</span>}
         <EditLink data={data} />
       </div>

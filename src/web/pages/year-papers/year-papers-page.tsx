@@ -47,6 +47,7 @@ function Year({ data }: { data: YearPapers }) {
   const [sought, setSought] = useState<string | null>(null);
   const items = useCombinedItems(data);
   const total = { ...data.total, targets: countTargets(data.total.targets, items.combined) };
+  const counted = { ...data, targetCount: countTargets(data.targetCount, items.combined) };
   const count = joinParts(papers).length;
   const needsDay = adoptedOn === '';
   const open =
@@ -91,7 +92,7 @@ function Year({ data }: { data: YearPapers }) {
         way={<Breadcrumb />}
         actions={
           <>
-            <LinkButton variant="default" to="/readings">
+            <LinkButton variant="default" to="/readings" search={{ from: 'year' }}>
               {t('add')}
             </LinkButton>
             {total.drafts > 0 && open > 0 && (
@@ -123,13 +124,13 @@ function Year({ data }: { data: YearPapers }) {
         <AdjustmentsCard year={year} adjustments={data.adjustments} />
         <DeclinedAdjustments year={year} adjustments={data.declinedAdjustments} />
         <OtherYears data={data} />
-        <Matrix data={data} />
+        <Matrix data={counted} />
         {newResolution && (
           <CountingCard counting={newResolution.counting} figures={data.columns.length} {...items} />
         )}
         <Questions data={data} adoption={adoption} />
         <OverlookedResults data={data} onSearch={setSought} />
-        <TargetList data={data} onSearch={setSought} />
+        <TargetList data={counted} onSearch={setSought} />
       </div>
       <ResultFinder
         year={year}
