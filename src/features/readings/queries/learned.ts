@@ -1,4 +1,5 @@
-import { type Kysely, sql } from 'kysely';
+// A link that was taken back keeps its row, with `uses` at 0: figures that followed it must not bring it back.
+import { type Kysely, type RawBuilder, sql } from 'kysely';
 import type { Database } from '../../../store/tables.ts';
 import { foldName } from '../rules.ts';
 
@@ -14,6 +15,7 @@ export const listLearned = async (db: Kysely<Database>, names: readonly string[]
     .selectFrom('learned_name')
     .select(['folded', 'indicator_id'])
     .where('folded', 'in', folded)
+    .where('uses', '>', 0)
     .orderBy('last_used_at', 'desc')
     .orderBy('uses', 'desc')
     .execute();
@@ -25,9 +27,47 @@ export const listLearned = async (db: Kysely<Database>, names: readonly string[]
   );
 };
 
+export type NameLink = { name: string; indicatorId: string };
+
+/** By indicator, the normalised names whose link was taken back. */
+export const listForgotten = async (db: Kysely<Database>): Promise<Map<string, Set<string>>> => {
+  const rows = await db
+    .selectFrom('learned_name')
+    .select(['folded', 'indicator_id'])
+    .where('uses', '=', 0)
+    .execute();
+  return new Map(
+    [...Map.groupBy(rows, (row) => row.indicator_id)].map(([id, links]) => [
+      id,
+      new Set(links.map((row) => row.folded)),
+    ]),
+  );
+};
+
+const setUses = async (db: Kysely<Database>, links: readonly NameLink[], uses: RawBuilder<number>) => {
+  if (!links.length) return;
+  const names = links.map(({ name }) => foldName(name));
+  const ids = links.map(({ indicatorId }) => indicatorId);
+  await db
+    .updateTable('learned_name')
+    .set({ uses })
+    .where(
+      sql<boolean>`(folded, indicator_id) in (select * from unnest(cast(${names} as text[]), cast(${ids} as uuid[])))`,
+    )
+    .execute();
+};
+
+/** Links that were never learned are ignored. */
+export const forgetLinks = (db: Kysely<Database>, links: readonly NameLink[]): Promise<void> =>
+  setUses(db, links, sql`0`);
+
+/** Reverses `forgetLinks`. */
+export const recallLinks = (db: Kysely<Database>, links: readonly NameLink[]): Promise<void> =>
+  setUses(db, links, sql`greatest(uses, 1)`);
+
 export const learnName = async (
   db: Kysely<Database>,
-  link: { bodyId: string; name: string; indicatorId: string; now: string },
+  link: NameLink & { bodyId: string; now: string },
 ): Promise<void> => {
   const folded = foldName(link.name);
   if (!folded) return;

@@ -1,10 +1,12 @@
 import { type Kysely, sql } from 'kysely';
 import { fold } from '../../../kernel/folding.ts';
 import type { Database } from '../../../store/tables.ts';
+import { foldName } from '../rules.ts';
+import { listForgotten } from './learned.ts';
 
 const MOST_NAMES = 5;
 
-/** By indicator, what documents have called its results of a whole year, most recent first. */
+/** By indicator, what documents have called its results of a whole year, most recent first, unless a user undid that link. */
 export const listStatedNames = async (db: Kysely<Database>): Promise<Map<string, string[]>> => {
   const rows = await db
     .selectFrom('document_figure as f')
@@ -20,8 +22,10 @@ export const listStatedNames = async (db: Kysely<Database>): Promise<Map<string,
     .groupBy(['f.subject_id', 'f.name'])
     .orderBy(sql`max(f.recorded_at)`, 'desc')
     .execute();
+  const forgotten = await listForgotten(db);
+  const kept = rows.filter((row) => !forgotten.get(row.subject_id)?.has(foldName(row.name)));
   return new Map(
-    [...Map.groupBy(rows, (row) => row.subject_id)].map(([id, names]) => [
+    [...Map.groupBy(kept, (row) => row.subject_id)].map(([id, names]) => [
       id,
       names.slice(0, MOST_NAMES).map(({ name }) => name),
     ]),

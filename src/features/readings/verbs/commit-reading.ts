@@ -8,7 +8,6 @@ import type { Verb } from '../../slice.ts';
 import type { CommitResult, contract, FactState, ReviewFact } from '../contract.ts';
 import { isPlanned } from '../proposals.ts';
 import { getHomeUnit } from '../queries/home.ts';
-import { learnName } from '../queries/learned.ts';
 import {
   advanceDraft,
   getStoredReading,
@@ -38,6 +37,7 @@ import { settleScan } from '../scans/notify-of-scan.ts';
 import { registerPaper, relateCited } from './commit/document.ts';
 import { earlierValues } from './commit/earlier.ts';
 import { findSubjectsOfNotChosen, keepFigures } from './commit/figures.ts';
+import { learnLinks } from './commit/learn-links.ts';
 import { makeOwnerFinder } from './commit/owners.ts';
 import { chooseValues } from './commit/precedence.ts';
 import { adoptDrafted, draftResolution } from './commit/resolution.ts';
@@ -170,7 +170,7 @@ export const commitReading: Verb<typeof contract.commitReading> = async (ctx, in
       })
     : { resolutionId: null, targets: 0, taskGroups: 0, errors: [] };
   if (input.resolution) await linkToTargets(ctx, documentId, planned);
-  await learnNames(ctx, linked);
+  await learnLinks(ctx, found, subjects.suggest);
   const adoptedOn = input.resolution?.adoptedOn;
   const missing = doubtfulTargets + targets.length - drafted.targets;
   if (drafted.resolutionId && adoptedOn)
@@ -207,13 +207,4 @@ export const commitReading: Verb<typeof contract.commitReading> = async (ctx, in
     data: { ...counts, values: values.length, errors: errors.length, elsewhere: elsewhere?.length ?? 0 },
   });
   return result;
-};
-
-/** Only users' choices are learned, so that automatic matches cannot reinforce themselves. */
-const learnNames = async ({ db, body, now }: Context, linked: readonly Linked[]): Promise<void> => {
-  const links = new Map(
-    linked.filter(({ state }) => state.link).map((one) => [`${one.readName}|${one.indicator.id}`, one]),
-  );
-  for (const { readName, indicator } of links.values())
-    await learnName(db, { bodyId: body.id, name: readName, indicatorId: indicator.id, now });
 };

@@ -12,12 +12,13 @@ import { type DocumentFigure, isCount, listFigures, updateFigure } from '../../.
 import { readerOf } from '../../../documents/index.ts';
 import { type Indicator, selectIndicators } from '../../../indicators/index.ts';
 import type { Verb } from '../../../slice.ts';
-import type { contract, FactState } from '../../contract.ts';
+import type { contract, FactState, SideForm } from '../../contract.ts';
 import { findMeantSide } from '../../linking/forms.ts';
 import { learnName } from '../../queries/learned.ts';
 import { listPlanned } from '../../queries/planned.ts';
 import { isGrowthFigure, listAlike, measuredName, toFact, whoseOf } from '../../rules.ts';
 import { type FigureToStore, toStore } from '../commit/values.ts';
+import { forgetReplacedLinks } from './learned-links.ts';
 import { moveFigures } from './move-figures.ts';
 import { openSavedDocument } from './saved-document.ts';
 import { storeAgain } from './store-again.ts';
@@ -100,7 +101,8 @@ const getIndicator = async ({ db }: Context, figure: DocumentFigure, id: string)
   return indicator;
 };
 
-type Relinked = { figure: DocumentFigure; also: FigureToStore[] };
+/** `form`: of the side figure that was linked in place of the figure. */
+type Relinked = { figure: DocumentFigure; also: FigureToStore[]; form?: SideForm };
 
 export const relink = async (
   ctx: Context,
@@ -128,6 +130,7 @@ export const relink = async (
   const whose = whoseOf(figure);
   return {
     figure,
+    form: side.form,
     also: [
       {
         ...toStore({ fact: side, period: figure.period, indicator, whose }, figure.source.documentId),
@@ -170,7 +173,10 @@ export const correctDocumentFigure: Verb<typeof contract.correctDocumentFigure> 
     ...alike.map((one) => withFields(one, { id: one.id, ...frameChange(before, input) })),
   ];
   const placed = input.place === undefined ? changed : await moveFigures(ctx, changed, input.place);
-  const { figure, also } = await relink(ctx, firstOf(placed), input.indicatorId);
+  const { figure, also, form } = await relink(ctx, firstOf(placed), input.indicatorId);
+  // A figure of another place loses its indicator, whatever its name means.
+  if (input.indicatorId !== undefined && figure.orgUnit)
+    await forgetReplacedLinks(ctx, document, { before, indicatorId: input.indicatorId, form });
   const moved = placed.slice(1);
   for (const one of [figure, ...moved])
     await updateFigure(ctx.db, { personId: ctx.actor?.personId ?? null, now: ctx.now }, one);

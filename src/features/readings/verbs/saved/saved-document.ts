@@ -5,7 +5,7 @@ import { type DocumentFigure, isCount, listFigures } from '../../../document-fig
 import { SEES_ALL } from '../../../documents/index.ts';
 import { selectIndicators, selectValues, type Value } from '../../../indicators/index.ts';
 import { listDocumentDates, listReadMeasures, type ReadMeasure } from '../../queries/saved-documents.ts';
-import { measuredName, toFact, whoseOf } from '../../rules.ts';
+import { learnedNames, toFact, wantedOf, whoseOf } from '../../rules.ts';
 import type { Saving } from '../commit/precedence.ts';
 import type { Decided, WithSubject } from '../commit/subjects.ts';
 
@@ -25,7 +25,7 @@ export const toDecided = (figure: DocumentFigure, read?: ReadMeasure): Decided =
     fact,
     // Using a figure that was not chosen reverses that choice, whichever document is newer.
     state: { status: 'accepted', isPreferred: read?.wasNotChosen, ...(read?.link && { link: read.link }) },
-    readName: measuredName(fact),
+    readName: learnedNames(wantedOf(read?.fact ?? fact))[0],
     whose: whoseOf(figure),
     period: figure.period,
     ownerUnitId: null,

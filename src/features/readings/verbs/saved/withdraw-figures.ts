@@ -10,6 +10,7 @@ import {
 import { readerOf } from '../../../documents/index.ts';
 import type { Verb } from '../../../slice.ts';
 import type { contract } from '../../contract.ts';
+import { forgetWithdrawnLinks, recallRestoredLinks } from './learned-links.ts';
 import { openSavedDocument } from './saved-document.ts';
 import { storeAgain } from './store-again.ts';
 import { listValuesOf, takeBackValues } from './take-back.ts';
@@ -38,6 +39,8 @@ const changeUse = async (ctx: Context, figures: readonly DocumentFigure[], withd
   const document = await openSavedDocument(ctx, firstOf(figures).source.documentId);
   const values = await listValuesOf(ctx, figures);
   await setWithdrawn(ctx.db, figures, withdrawnAt);
+  if (withdrawnAt) await forgetWithdrawnLinks(ctx, document, figures);
+  else await recallRestoredLinks(ctx, document, figures);
   const ids = figures.map(({ id }) => id);
   await takeBackValues(ctx, await storeAgain(ctx, document, { ids, values }), figures);
 };
