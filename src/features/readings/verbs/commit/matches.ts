@@ -1,5 +1,6 @@
 // Chooses the measures of one document that get an existing indicator without a decision of the user.
 import { decimal } from '../../../../kernel/decimal.ts';
+import { convertMeasure } from '../../../../kernel/measure.ts';
 import { isRestatementOf } from '../../../document-figures/index.ts';
 import type { FactState, MeasureFact, Suggestion } from '../../contract.ts';
 import { isPlanned } from '../../proposals.ts';
@@ -15,15 +16,30 @@ const COMPARED = 0.05;
 const restates = (rough: MeasureFact, full: MeasureFact): boolean =>
   !isPlanned(rough) && isRestatementOf(rough, full);
 
+/** A text can state in billions what its annex has in millions. Null where the units measure different things. */
+const inUnitOf = (other: MeasureFact, { unit }: MeasureFact, value?: string | null): string | null => {
+  if (value == null || unit === other.unit) return value ?? null;
+  return unit && other.unit ? convertMeasure(value, unit, other.unit) : null;
+};
+
+const isSameFigure = (a: MeasureFact, b: MeasureFact): boolean =>
+  (['value', 'valueMin'] as const).every((field) => {
+    const [own, other] = [inUnitOf(b, a, a[field]) ?? a[field], b[field]];
+    return own && other ? decimal(own).eq(other) : !own && !other;
+  });
+
 /** An estimate and the result that replaces it. */
-const isRevision = (a: MeasureFact, b: MeasureFact): boolean =>
-  a.measureKind !== b.measureKind &&
-  !isPlanned(a) &&
-  !restates(a, b) &&
-  a.unit === b.unit &&
-  a.value != null &&
-  b.value != null &&
-  decimal(a.value).minus(b.value).abs().lte(decimal(b.value).abs().times(MOST_REVISED));
+const isRevision = (a: MeasureFact, b: MeasureFact): boolean => {
+  const value = inUnitOf(b, a, a.value);
+  return (
+    a.measureKind !== b.measureKind &&
+    !isPlanned(a) &&
+    !restates(a, b) &&
+    value !== null &&
+    b.value != null &&
+    decimal(value).minus(b.value).abs().lte(decimal(b.value).abs().times(MOST_REVISED))
+  );
+};
 
 const RAISED_LOCALLY = /^(?:tổng |phần |số )?thu .*trên địa bàn/iu;
 
@@ -79,8 +95,7 @@ const matchOnce = <T extends Measure>(
   const cells = Map.groupBy(matched, ({ one: { fact, whose, period }, indicatorId }) =>
     [indicatorId, whose.unitId, period, isPlanned(fact)].join('|'),
   );
-  const figureOf = ({ fact }: Measure) => `${fact.value ?? ''}|${fact.valueMin ?? ''}`;
-  const hasFigure = (one: Measure) => figureOf(one) !== '|';
+  const hasFigure = ({ fact }: Measure) => (fact.value ?? fact.valueMin) != null;
   return new Map(
     [...cells.values()].flatMap((cell) => {
       const numbered = withoutParts(withoutTransfers(cell.filter(({ one }) => hasFigure(one))));
@@ -95,7 +110,7 @@ const matchOnce = <T extends Measure>(
         .filter(
           ({ one, probability }) =>
             !hasFigure(one) ||
-            figureOf(one) === figureOf(best.one) ||
+            isSameFigure(one.fact, best.one.fact) ||
             (!probability && isRevision(one.fact, best.one.fact)),
         )
         .map(({ one, indicatorId }) => [one, indicatorId] as const);
