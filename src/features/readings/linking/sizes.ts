@@ -87,6 +87,9 @@ export const plausible = (wanted: Wanted, of: Candidate): number => {
   if (isAtOtherPrices(wanted, of)) return UNLIKELY;
   if (repeatsPlan(wanted, of)) return 1;
   if (includesTransfers(wanted, value, of)) return UNLIKELY;
+  // The plan and the results are those of the whole body, so for a unit they are only upper bounds.
+  if (wanted.isOfUnit && [planned, latest].some((whole) => whole && decimal(value).abs().lte(whole)))
+    return 1;
   const implied = impliedPlan(wanted, value);
   // A very different plan shows that the figure is that of another place or of a part.
   if (implied && (apart(implied, planned) ?? 1) > 2) return UNLIKELY;

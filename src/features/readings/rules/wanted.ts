@@ -43,6 +43,8 @@ export type Wanted = {
   outOf?: string | null;
   /** The period of a result that running text states for the body itself, and that a stored one can contradict. */
   narratedFor?: string | null;
+  /** The figure is that of one of the body's units, and can be any part of the body's amount. */
+  isOfUnit?: boolean;
 };
 
 type Stated = Pick<
@@ -97,8 +99,16 @@ const isNarrated = ({ measureKind, text, relations, revises }: MeasureFact): boo
   !text.includes('\t') &&
   (!!revises || relations.every(({ type }) => type !== 'other_value'));
 
-/** `isOwn`: the figure is that of the whole body, and can therefore be compared with its stored results. */
-export const wantedFor = (fact: MeasureFact, isOwn: boolean): Wanted => ({
+/** Only a figure of the whole body can be compared with its stored results. */
+type Extent = 'body' | 'unit' | 'elsewhere';
+
+export const extentOf = ({ unitId }: { unitId: string | null }, rootId: string): Extent => {
+  if (unitId === null) return 'elsewhere';
+  return unitId === rootId ? 'body' : 'unit';
+};
+
+export const wantedFor = (fact: MeasureFact, extent: Extent): Wanted => ({
   ...wantedOf(fact),
-  narratedFor: isOwn && isNarrated(fact) ? (fact.period ?? null) : null,
+  narratedFor: extent === 'body' && isNarrated(fact) ? (fact.period ?? null) : null,
+  isOfUnit: extent === 'unit',
 });

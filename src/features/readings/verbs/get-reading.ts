@@ -10,6 +10,7 @@ import { getPackedReading, listDecisions, unpackReading } from '../queries/readi
 import { getScannedPages } from '../queries/scans.ts';
 import { allFindings, findCited } from '../register-findings.ts';
 import {
+  extentOf,
   GOOD_SUGGESTION,
   learnedNames,
   listBeaten,
@@ -46,9 +47,9 @@ const loadSuggester = async (
     facts.flatMap((fact) => (fact.kind === 'measure' ? learnedNames(wantedOf(fact)) : [])),
   );
   const [root, units] = [await getHomeUnit(ctx), await listAllUnits(db)];
-  const isOwnPaper = unitOfFigure(placeOfPaper(header, units), root, []).unitId !== null;
+  const paperPlace = placeOfPaper(header, units);
   return (fact) =>
-    suggest(wantedFor(fact, fact.place ? unitOfFigure(fact.place, root, []).unitId !== null : isOwnPaper));
+    suggest(wantedFor(fact, extentOf(unitOfFigure(fact.place ?? paperPlace, root, units), root.id)));
 };
 
 const onlyListed = (one: Suggestion): Suggestion => ({

@@ -81,7 +81,11 @@ export const openStatedSubjects = async (ctx: Context, measures: readonly Decide
     measures.map((one) => {
       const { fact, whose } = one;
       // Without its clause: the figure's name will become that of the subject, so it must be telling by itself.
-      const wanted = { ...wantedFor(fact, !fact.place), name: subjectName(measuredName(fact)), clause: '' };
+      const wanted = {
+        ...wantedFor(fact, fact.place ? 'elsewhere' : 'body'),
+        name: subjectName(measuredName(fact)),
+        clause: '',
+      };
       const best = (whose.unitId ? suggestIndicators(index, wanted) : []).find(
         (found) => isCertainLink(found) && isSameBasis(fact, mustGet(subjects, found.id)),
       );

@@ -21,6 +21,7 @@ import {
 import type { FactLink, FactState, MeasureFact } from '../../contract.ts';
 import { isPlanned, proposeIndicator } from '../../proposals.ts';
 import {
+  extentOf,
   GOOD_SUGGESTION,
   guessFieldsOf,
   learnedNames,
@@ -111,7 +112,7 @@ export const findSubjects = async (
   const root = await getRootUnit(ctx.db);
   const matches = matchMeasures(
     [...measures, ...notChosen],
-    ({ fact, whose }) => suggest(wantedFor(fact, whose.unitId === root.id))[0],
+    ({ fact, whose }) => suggest(wantedFor(fact, extentOf(whose, root.id)))[0],
   );
   const destinations = measures.map((one) =>
     // A figure of another place gets no indicator.

@@ -66,7 +66,7 @@ export const dateBySize = async (
   );
   const linksOf = (figures: readonly Decided[]) =>
     figures.flatMap((one) => {
-      const [best] = suggest(wantedFor(one.fact, true));
+      const [best] = suggest(wantedFor(one.fact, 'body'));
       return best && isCertainLink(best) ? [{ ...best, one, cell: `${best.indicatorId}|${one.period}` }] : [];
     });
   const stated = new Set(linksOf(ofYears).map(({ cell }) => cell));

@@ -6,6 +6,7 @@ import { SEES_ALL } from '../../../documents/index.ts';
 import { getRootUnit, type Indicator, selectIndicators, selectValues } from '../../../indicators/index.ts';
 import { listTargeted } from '../../queries/planned.ts';
 import {
+  extentOf,
   foldName,
   isCertainLink,
   learnedNames,
@@ -57,7 +58,7 @@ const linkDocument = async (ctx: Context, documentId: string, scope: Scope): Pro
   const matches = matchMeasures(
     own.filter((one) => isFree(one) || targets.has(one.subjectId)),
     ({ fact, whose }) =>
-      suggest(wantedFor(fact, whose.unitId === rootId))
+      suggest(wantedFor(fact, extentOf(whose, rootId)))
         .slice(0, 1)
         .find(isCertainLink),
   );

@@ -4,7 +4,7 @@ import type { Context } from '../../../../store/context.ts';
 import { type DocumentFigure, isCount } from '../../../document-figures/index.ts';
 import { getRootUnit, listAllUnits, selectIndicators } from '../../../indicators/index.ts';
 import { getHome } from '../../queries/home.ts';
-import { isCertainLink, unitOfFigure, wantedFor } from '../../rules.ts';
+import { extentOf, isCertainLink, unitOfFigure, wantedFor } from '../../rules.ts';
 import { makeSuggester } from '../../suggestions.ts';
 import { matchMeasures } from '../commit/matches.ts';
 import { openStatedSubjects } from '../commit/stated-subjects.ts';
@@ -24,7 +24,7 @@ const findSubjects = async (
     measures.map(({ readName }) => readName),
   );
   const matches = matchMeasures(measures, ({ fact, whose }) =>
-    suggest(wantedFor(fact, whose.unitId === root.id))
+    suggest(wantedFor(fact, extentOf(whose, root.id)))
       .slice(0, 1)
       .find(isCertainLink),
   );
