@@ -140,7 +140,9 @@ const marksOf = (measure: Measure): Span[] => {
 };
 
 const toDocuments = (read: Facts): ReviewFact[] => {
-  const bySymbol = Map.groupBy(read.documentRefs, (ref) =>
+  const own = read.header.number;
+  const cited = read.documentRefs.filter((ref) => !(own && overlaps(ref, own)));
+  const bySymbol = Map.groupBy(cited, (ref) =>
     ref.year === undefined
       ? `${ref.number}-${ref.type}/${ref.issuer}`
       : `${ref.number}/${ref.year}/${ref.type}-${ref.issuer}`,

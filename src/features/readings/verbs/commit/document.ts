@@ -73,9 +73,10 @@ export const relateCited = async (
   const errors: CommitResult['errors'] = [];
   let relations = 0;
   for (const { fact, state } of cited) {
-    const matches = found.filter(
-      (one) => one.symbol?.toLowerCase() === fact.symbol.toLowerCase() && one.id !== documentId,
-    );
+    const numbered = found.filter((one) => one.symbol?.toLowerCase() === fact.symbol.toLowerCase());
+    const matches = numbered.filter(({ id }) => id !== documentId);
+    // An annex names its own document: "Kèm theo Báo cáo số …".
+    if (!state.link && numbered.length > 0 && matches.length === 0) continue;
     const toId =
       state.link?.to === 'document'
         ? state.link.documentId
