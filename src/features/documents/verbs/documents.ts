@@ -98,8 +98,33 @@ export const updateDocument: Verb<typeof contract.updateDocument> = async (
   return after;
 };
 
+/** Stored versions, snapshots and announcements can cite a figure, also one that was withdrawn since. */
+const refuseWithFigures = async ({ db }: Context, documentId: string): Promise<void> => {
+  const figure = await db
+    .selectFrom('document_figure')
+    .select('withdrawn_at')
+    .where('document_id', '=', documentId)
+    .orderBy('withdrawn_at', (order) => order.asc().nullsFirst())
+    .limit(1)
+    .executeTakeFirst();
+  if (!figure) return;
+  throw ruleBroken(
+    'document_in_use',
+    figure.withdrawn_at === null
+      ? {
+          vi: 'Văn bản đã lưu số liệu được giữ để tra nguồn nên không xóa được. Nếu lưu nhầm, hãy bấm “Thôi dùng” ở các số của nó',
+          en: 'A document with saved figures is kept as their source and cannot be deleted. If it was saved by mistake, press “Withdraw” on its figures',
+        }
+      : {
+          vi: 'Mọi số của văn bản này đã thôi dùng và không còn tính vào kết quả. Văn bản được giữ để tra nguồn nên không xóa được; có thể sửa số, ký hiệu và ghi chú của nó',
+          en: 'All figures of this document are withdrawn and count for no result. It is kept as their source and cannot be deleted; you can edit its number and note',
+        },
+  );
+};
+
 export const deleteDocument: Verb<typeof contract.deleteDocument> = async (ctx, { id }) => {
   const before = await readDocument(ctx.db, SEES_ALL, id);
+  await refuseWithFigures(ctx, id);
   try {
     await ctx.db.deleteFrom('document').where('id', '=', id).execute();
   } catch (error) {
