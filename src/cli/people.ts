@@ -3,6 +3,8 @@ import { createInterface } from 'node:readline/promises';
 import { readConfig } from '../config.ts';
 import { createAdministrator, createBody } from '../features/people/index.ts';
 import { slugOf } from '../kernel/folding.ts';
+import { kindOfPlace } from '../kernel/place-kinds.ts';
+import type { UnitKind } from '../kernel/unit-kinds.ts';
 import { openMigratedStore } from '../main.ts';
 
 type Kind = 'party' | 'council' | 'administration' | 'other';
@@ -13,9 +15,12 @@ export type BodyOptions = {
   place: string;
   rootCode: string;
   rootName?: string;
+  rootKind?: UnitKind;
 };
 
 export const createBodyCommand = async (name: string, options: BodyOptions): Promise<void> => {
+  const rootName = options.rootName ?? options.place;
+  const rootKind = options.rootKind ?? kindOfPlace(rootName) ?? kindOfPlace(name) ?? 'province';
   const store = await openMigratedStore(readConfig());
   try {
     const body = await createBody(store, {
@@ -24,7 +29,7 @@ export const createBodyCommand = async (name: string, options: BodyOptions): Pro
       shortName: options.shortName ?? name,
       kind: options.kind,
       place: options.place,
-      root: { code: options.rootCode, name: options.rootName ?? options.place, kind: 'province' },
+      root: { code: options.rootCode, name: rootName, kind: rootKind },
     });
     console.log(
       `Đã lập cơ quan ${body.name} (${body.slug}). Tiếp theo: plenum user create-admin ${body.slug} --name … --email …`,

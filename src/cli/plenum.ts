@@ -1,6 +1,7 @@
 // The command line: a door like HTTP, calling the same verbs.
 import { Command, Option } from 'commander';
 import manifest from '../../package.json' with { type: 'json' };
+import { UNIT_KINDS } from '../kernel/unit-kinds.ts';
 import { endWithClearLine } from './clear-error.ts';
 import { cacheCompiledSources } from './compile-cache.ts';
 import type { DoctorOptions } from './doctor.ts';
@@ -144,6 +145,12 @@ body
   )
   .option('--root-code <code>', 'mã của đơn vị gốc', 'GOC')
   .option('--root-name <name>', 'tên của đơn vị gốc: “Tỉnh Bến Tre”')
+  .addOption(
+    new Option(
+      '--root-kind <kind>',
+      'loại của đơn vị gốc; mặc định theo tên (default: from the name)',
+    ).choices(UNIT_KINDS),
+  )
   .action(async (name: string, options: BodyOptions) =>
     (await import('./people.ts')).createBodyCommand(name, options),
   );
