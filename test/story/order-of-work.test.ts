@@ -180,3 +180,20 @@ it.each([
   await office.correct('3780', '3790');
   expect(await office.results()).toEqual([result]);
 });
+
+it('names a target as its resolution does, where earlier reports gave its indicator other words', async () => {
+  const world = await newWorld();
+  for (const [period, amount] of [
+    ['6 tháng đầu năm 2024', '2.100'],
+    ['năm 2024', '4.350'],
+  ])
+    await acceptAll(world, `BÁO CÁO\nKết quả ${period}\n\nThu nộp ngân sách đạt ${amount} tỷ đồng.`);
+  await adoptTargets(world, ['Tổng thu ngân sách nhà nước trên địa bàn 4.200 tỷ đồng']);
+  expect(must(await world.call('nga', assessments.getOverview, { year: 2024 })).rows).toMatchObject([
+    {
+      name: { vi: 'Tổng thu ngân sách nhà nước trên địa bàn' },
+      indicator: { nameVi: 'Thu nộp ngân sách' },
+      result: { value: '4350' },
+    },
+  ]);
+});

@@ -2,6 +2,8 @@ import { upperFirst } from '../../../../kernel/format.ts';
 import { Problem, ruleBroken } from '../../../../kernel/problem.ts';
 import type { Context } from '../../../../store/context.ts';
 import { nameAddition } from '../../../assessments/index.ts';
+import { listFigures } from '../../../document-figures/index.ts';
+import { SEES_ALL } from '../../../documents/index.ts';
 import {
   addTarget,
   adoptSignedResolution,
@@ -11,8 +13,9 @@ import {
 } from '../../../resolutions/index.ts';
 import type { CommitResult, ReviewFact } from '../../contract.ts';
 import type { ExtractedFacts } from '../../queries/readings.ts';
-import { operatorOf } from '../../rules.ts';
+import { measuredName, operatorOf } from '../../rules.ts';
 import { baselinesOf } from './baselines.ts';
+import { listIncidental } from './incidental.ts';
 import { unknownOwner } from './owners.ts';
 import type { Linked } from './subjects.ts';
 
@@ -27,15 +30,22 @@ type Wanted = {
   clauses: ExtractedFacts['clauses'];
 };
 
-const titleOf = ({ fact, indicator }: Linked): string | null => {
+/** `isIncidental`: the indicator has the words of a report, which are no name for a target. */
+const titleOf = ({ fact, indicator }: Linked, isIncidental: boolean): string | null => {
+  const name = isIncidental ? upperFirst(measuredName(fact)) : indicator.nameVi;
   // The indicator measures the reduction; the target keeps the words of the resolution.
   if (fact.change === 'by') return upperFirst(fact.indicator);
   // "Có thêm 2 huyện, [22 xã đạt chuẩn]": the plan's own words do not show that it is an addition.
-  return fact.isAddition && !/thêm/iu.test(fact.text) ? nameAddition(indicator.nameVi) : null;
+  if (fact.isAddition && !/thêm/iu.test(fact.text)) return nameAddition(name);
+  return name === indicator.nameVi ? null : name;
 };
 
-export const targetOf = (one: Linked, wanted: Pick<Wanted, 'period' | 'documentId'>): TargetFields => ({
-  title: titleOf(one)?.slice(0, 300) || null,
+export const targetOf = (
+  one: Linked,
+  wanted: Pick<Wanted, 'period' | 'documentId'>,
+  isIncidental = false,
+): TargetFields => ({
+  title: titleOf(one, isIncidental)?.slice(0, 300) || null,
   indicatorId: one.indicator.id,
   period: one.fact.period ?? wanted.period,
   operator: operatorOf(one.fact, one.indicator.direction),
@@ -68,10 +78,16 @@ export const draftResolution = async (ctx: Context, wanted: Wanted): Promise<Dra
     taskGroups,
   });
   const errors: Drafted['errors'] = [];
+  const subjectIds = wanted.targets.map(({ subjectId }) => subjectId);
+  const stated = subjectIds.length ? await listFigures(ctx.db, SEES_ALL, { subjectIds }) : [];
+  const incidental = await listIncidental(
+    ctx,
+    stated.filter(({ source }) => source.documentId !== wanted.documentId),
+  );
   let targets = 0;
   for (const one of wanted.targets) {
     try {
-      await addTarget(ctx, { id, ...targetOf(one, wanted) });
+      await addTarget(ctx, { id, ...targetOf(one, wanted, incidental.has(one.subjectId)) });
       targets += 1;
       if (one.fact.owner && !one.ownerUnitId)
         errors.push({ factId: one.fact.id, message: unknownOwner(one.fact.owner) });

@@ -3,19 +3,10 @@ import { isResultKind } from '../../../../kernel/measure-kinds.ts';
 import type { Context } from '../../../../store/context.ts';
 import { type DocumentFigure, listFigures, setFigureSubject } from '../../../document-figures/index.ts';
 import { SEES_ALL } from '../../../documents/index.ts';
-import { getRootUnit, type Indicator, selectIndicators, selectValues } from '../../../indicators/index.ts';
-import { listTargeted } from '../../queries/planned.ts';
-import {
-  extentOf,
-  foldName,
-  isCertainLink,
-  learnedNames,
-  measuredName,
-  toFact,
-  wantedFor,
-  wantedOf,
-} from '../../rules.ts';
+import { getRootUnit, type Indicator, selectValues } from '../../../indicators/index.ts';
+import { extentOf, isCertainLink, learnedNames, wantedFor, wantedOf } from '../../rules.ts';
 import { makeSuggester } from '../../suggestions.ts';
+import { listIncidental } from '../commit/incidental.ts';
 import { matchMeasures } from '../commit/matches.ts';
 import { chooseValues } from '../commit/precedence.ts';
 import { isOwnResult, listSides, sideValues } from '../commit/side-values.ts';
@@ -23,20 +14,6 @@ import type { Linked, WithSubject } from '../commit/subjects.ts';
 import { isEntered, storeValues } from '../commit/values.ts';
 import { openSavedDocument } from './saved-document.ts';
 import { listValuesOf, tryTakeBackValues } from './take-back.ts';
-
-/** The indicators that exist only because two documents stated their subject: nobody described, planned or reported them. */
-const listIncidental = async ({ db }: Context, figures: readonly DocumentFigure[]): Promise<Set<string>> => {
-  const named = figures.filter(
-    (one) => one.indicator && foldName(one.indicator.nameVi) === foldName(measuredName(toFact(one))),
-  );
-  const ids = [...new Set(named.map(({ subjectId }) => subjectId))];
-  const entered = (await selectValues(db, { indicatorIds: ids })).filter(isEntered);
-  const used = new Set([...(await listTargeted(db)), ...entered.map(({ indicatorId }) => indicatorId)]);
-  const indicators = await selectIndicators(db, { ids });
-  return new Set(
-    indicators.filter((one) => !(used.has(one.id) || one.definition || one.dueRule)).map(({ id }) => id),
-  );
-};
 
 type Scope = {
   targets: ReadonlyMap<string, Indicator>;
