@@ -2,10 +2,11 @@ import { type Kysely, sql } from 'kysely';
 import type { DecimalString } from '../../kernel/decimal.ts';
 import type { Database } from '../../store/tables.ts';
 import { type Reader, visibleTo } from '../documents/index.ts';
+import type { FactState, placeOfPaper } from '../readings/index.ts';
 import type { YearText } from './search/sentences.ts';
 
 type Db = Kysely<Database>;
-export type YearFile = Omit<YearText, 'figures'>;
+export type YearFile = Omit<YearText, 'figures' | 'review'>;
 
 /** About 250 pages; the newest documents have precedence. */
 const MAX_BYTES = 1_000_000;
@@ -59,6 +60,26 @@ export const listYearFiles = async (
   const files = rows.flatMap(({ text, ...file }) => (text === null ? [] : { ...file, text }));
   return { files, skipped: rows.length - files.length };
 };
+
+export type DecidedReading = {
+  documentId: string | null;
+  header: Parameters<typeof placeOfPaper>[0];
+  states: FactState[];
+};
+
+/** The saved readings of these documents, with what people decided on their facts. */
+export const listDecidedReadings = (db: Db, documentIds: readonly string[]): Promise<DecidedReading[]> =>
+  db
+    .selectFrom('reading')
+    .select([
+      'document_id as documentId',
+      sql<DecidedReading['header']>`reading.facts -> 'header'`.as('header'),
+      sql<FactState[]>`(select coalesce(jsonb_agg(d.state), '[]') from reading_decision d
+        where d.body_id = reading.body_id and d.reading_id = reading.id)`.as('states'),
+    ])
+    .where(sql<boolean>`document_id = any(cast(${documentIds} as uuid[]))`)
+    .where('status', '=', 'saved')
+    .execute();
 
 export type Dismissal = { indicatorId: string; year: number; documentId: string; value: DecimalString };
 

@@ -6,6 +6,7 @@ import { isPercent } from '../../../kernel/measure.ts';
 import { isResultKind } from '../../../kernel/measure-kinds.ts';
 import { isRoundingOf } from '../../../kernel/rounding.ts';
 import { isYesNo } from '../../../kernel/yes-no.ts';
+import { isPlacedElsewhere } from './decided.ts';
 import { type Found, findCandidates, type Year } from './find.ts';
 import { hasOtherMeaning } from './other-meanings.ts';
 import { hasObjection, scoreOf } from './score.ts';
@@ -13,7 +14,7 @@ import { scorePassage } from './score-passage.ts';
 import type { Corpus, Sentence, YearText } from './sentences.ts';
 import { isEstimate, type Target } from './target.ts';
 
-type Scored = Found & { score: number };
+type Scored = Found & { score: number; isElsewhere: boolean };
 
 const repeatsResult = ({ amount, numeral }: Found, { result, unit }: Target): boolean => {
   if (!amount || !result) return false;
@@ -56,11 +57,12 @@ const rank = (year: Year, target: Target, wanted: readonly Sentence[]): Scored[]
     .filter((found) => !repeatsResult(found, target))
     .map((found) => ({
       ...found,
+      isElsewhere: isPlacedElsewhere(found, target),
       score:
         (isYesNo(target.unit) ? scorePassage : scoreOf)(found, target) +
         (later.has(found.sentence.of) ? 0 : NOT_LATER),
     }))
-    .sort((a, b) => b.score - a.score);
+    .sort((a, b) => Number(a.isElsewhere) - Number(b.isElsewhere) || b.score - a.score);
 };
 
 const MOST_LISTED = 8;
@@ -104,7 +106,7 @@ const LEAST_TO_ASK = -2;
 /** A person's judgement is not questioned. */
 const findOutcome = (year: Year, target: Target): Found | null => {
   const [best] = target.result ? [] : rank(year, target, year.corpus.sentences);
-  return best && best.score >= LEAST_TO_ASK ? best : null;
+  return best && !best.isElsewhere && best.score >= LEAST_TO_ASK ? best : null;
 };
 
 /** Only the most likely number is worth a question: once a person has decided on it, the next one is seldom right. */
@@ -120,6 +122,7 @@ export const findOverlooked = (year: Year, target: Target): Found | null => {
     (found) => found.amount !== null && found.coverage >= leastCoverage && !hasObjection(found, target),
   );
   const least = LEAST_TO_WARN[isFinal(year.corpus, target) ? 'final' : 'open'];
-  if (!best || best.score < least || best.figure?.withdrawnAt || best.figure?.correctedAt) return null;
+  if (!best || best.isElsewhere || best.score < least || best.figure?.withdrawnAt || best.figure?.correctedAt)
+    return null;
   return hasOtherMeaning(best, target, year.targets) ? null : best;
 };

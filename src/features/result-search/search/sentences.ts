@@ -5,6 +5,14 @@ import type { DocumentFigure } from '../../document-figures/index.ts';
 
 export type Span = { start: number; end: number };
 
+/** What people decided before a document was saved. */
+export type Review = {
+  /** The document is about a place outside the body, and its figures were accepted for that place. */
+  isOfOtherPlace: boolean;
+  /** Where the figures start that were edited. */
+  editedStarts: ReadonlySet<number | null>;
+};
+
 export type YearText = {
   documentId: string;
   fileId: string;
@@ -14,6 +22,7 @@ export type YearText = {
   text: string;
   /** Those that were saved from its document, also withdrawn ones. */
   figures: readonly DocumentFigure[];
+  review: Review;
 };
 
 export type Sentence = Span & {

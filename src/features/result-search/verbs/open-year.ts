@@ -4,11 +4,11 @@ import type { Context } from '../../../store/context.ts';
 import { getOverview, measuredRows } from '../../assessments/index.ts';
 import { listFigures } from '../../document-figures/index.ts';
 import { readerOf } from '../../documents/index.ts';
-import { getRootUnit } from '../../indicators/index.ts';
-import { listPlanned } from '../../readings/index.ts';
-import { listYearFiles, type YearFile } from '../queries.ts';
+import { getRootUnit, listAllUnits } from '../../indicators/index.ts';
+import { getHomeUnit, listPlanned, placeOfPaper, unitOfFigure } from '../../readings/index.ts';
+import { type DecidedReading, listDecidedReadings, listYearFiles, type YearFile } from '../queries.ts';
 import type { Year } from '../search/find.ts';
-import { indexTexts, type YearText } from '../search/sentences.ts';
+import { indexTexts, type Review, type YearText } from '../search/sentences.ts';
 import { type Target, toTarget } from '../search/target.ts';
 
 /** Those of the body itself that are measured by an indicator. */
@@ -41,6 +41,24 @@ const newestFirst = (saved: readonly YearFile[]): YearFile[] => {
     .map(({ file }) => file);
 };
 
+const loadReviews = async (ctx: Context, documentIds: readonly string[]) => {
+  const [root, units] = [await getHomeUnit(ctx), await listAllUnits(ctx.db)];
+  const readings = Map.groupBy(await listDecidedReadings(ctx.db, documentIds), (one) => one.documentId);
+  const namesOtherPlace = ({ header }: DecidedReading) =>
+    unitOfFigure(placeOfPaper(header, units), root, units).unitId === null;
+  return (documentId: string): Review => {
+    const own = readings.get(documentId) ?? [];
+    const states = own.flatMap((one) => one.states);
+    return {
+      isOfOtherPlace:
+        own.some(namesOtherPlace) &&
+        states.some(({ status }) => status === 'accepted') &&
+        !states.some(({ unitId }) => unitId),
+      editedStarts: new Set(states.flatMap(({ fact }) => (fact?.kind === 'measure' ? fact.start : []))),
+    };
+  };
+};
+
 /** `skipped`: the number of files that are not searched. */
 export const loadTexts = async (
   ctx: Context,
@@ -53,7 +71,12 @@ export const loadTexts = async (
     await listFigures(ctx.db, reader, { documentIds, withWithdrawn: true }),
     ({ source }) => source.documentId,
   );
-  const texts = newestFirst(files).map((file) => ({ ...file, figures: figures.get(file.documentId) ?? [] }));
+  const reviewOf = await loadReviews(ctx, documentIds);
+  const texts = newestFirst(files).map((file) => ({
+    ...file,
+    figures: figures.get(file.documentId) ?? [],
+    review: reviewOf(file.documentId),
+  }));
   return { texts, skipped };
 };
 
