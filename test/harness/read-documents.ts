@@ -13,7 +13,7 @@ export const must = <T>({ status, body }: { status: number; body: T }): T => {
   return body;
 };
 
-const saveReading = async (
+export const saveReading = async (
   world: World,
   id: string,
   asResolution: boolean,

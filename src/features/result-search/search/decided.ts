@@ -1,6 +1,7 @@
 // What a person has decided about a found number. The reader's guesses only lower its score (score.ts).
 import type { DocumentFigure } from '../../document-figures/index.ts';
 import type { Found } from './find.ts';
+import { isYearResult } from './linking.ts';
 import type { Target } from './target.ts';
 
 /** The figure that has the number; else those whose words contain it, because a corrected one has another value. */
@@ -22,3 +23,11 @@ export const isPlacedElsewhere = (found: Found, { unitId }: Target): boolean => 
   const isStillElsewhere = of.review.isOfOtherPlace && !of.figures.every(isOwn);
   return isStillElsewhere && !(found.figure ? [found.figure] : figures).some(isOwn);
 };
+
+/** An edit in the review can also be what gave the figure this year or this place, which does not speak against it. */
+export const isCorrected = (found: Found, target: Target): boolean =>
+  figuresAt(found).some(
+    (one) =>
+      one.correctedAt !== null ||
+      (isEdited(found, one) && !(one === found.figure && isYearResult(one, target))),
+  );

@@ -1,9 +1,13 @@
 // What linking a saved figure to a target would do.
 import type { DecimalString } from '../../../kernel/decimal.ts';
 import { convertMeasure } from '../../../kernel/measure.ts';
+import { isResultKind } from '../../../kernel/measure-kinds.ts';
 import type { DocumentFigure } from '../../document-figures/index.ts';
 import { findMeantSide, keptTerms, toFact } from '../../readings/index.ts';
 import type { Target } from './target.ts';
+
+export const isYearResult = ({ kind, period, orgUnit }: DocumentFigure, { year, unitId }: Target): boolean =>
+  isResultKind(kind) && period === String(year) && orgUnit?.id === unitId;
 
 /** Its growth, share or change, where the target is set in that form. */
 export const findSide = (figure: DocumentFigure, { name, unit, plan, form, isAddition }: Target) =>

@@ -6,7 +6,7 @@ import { isPercent } from '../../../kernel/measure.ts';
 import { isResultKind } from '../../../kernel/measure-kinds.ts';
 import { isRoundingOf } from '../../../kernel/rounding.ts';
 import { isYesNo } from '../../../kernel/yes-no.ts';
-import { isPlacedElsewhere } from './decided.ts';
+import { isCorrected, isPlacedElsewhere } from './decided.ts';
 import { type Found, findCandidates, type Year } from './find.ts';
 import { hasOtherMeaning } from './other-meanings.ts';
 import { hasObjection, scoreOf } from './score.ts';
@@ -122,7 +122,6 @@ export const findOverlooked = (year: Year, target: Target): Found | null => {
     (found) => found.amount !== null && found.coverage >= leastCoverage && !hasObjection(found, target),
   );
   const least = LEAST_TO_WARN[isFinal(year.corpus, target) ? 'final' : 'open'];
-  if (!best || best.isElsewhere || best.score < least || best.figure?.withdrawnAt || best.figure?.correctedAt)
-    return null;
-  return hasOtherMeaning(best, target, year.targets) ? null : best;
+  if (!best || best.isElsewhere || best.score < least || best.figure?.withdrawnAt) return null;
+  return isCorrected(best, target) || hasOtherMeaning(best, target, year.targets) ? null : best;
 };

@@ -1,7 +1,6 @@
 // Makes a number of a document the result of a target, with the functions that add, correct and withdraw figures.
 import { decimal } from '../../../kernel/decimal.ts';
 import type { InputOf } from '../../../kernel/endpoint.ts';
-import { isResultKind } from '../../../kernel/measure-kinds.ts';
 import { invalidField, Problem, ruleBroken } from '../../../kernel/problem.ts';
 import type { Context } from '../../../store/context.ts';
 import { type DocumentFigure, listFigures } from '../../document-figures/index.ts';
@@ -9,7 +8,7 @@ import { readerOf } from '../../documents/index.ts';
 import { addDocumentFigure, correctDocumentFigure, withdrawDocumentFigures } from '../../readings/index.ts';
 import type { Verb } from '../../slice.ts';
 import type { contract } from '../contract.ts';
-import { findSide, isTellingName, linkedValue } from '../search/linking.ts';
+import { findSide, isTellingName, isYearResult, linkedValue } from '../search/linking.ts';
 import type { Target } from '../search/target.ts';
 import { indicatorsOf, listTargets, pickTarget } from './open-year.ts';
 
@@ -17,9 +16,6 @@ type Input = InputOf<typeof contract.chooseResult>;
 
 const listFiguresOf = (ctx: Context, documentId: string) =>
   listFigures(ctx.db, readerOf(ctx), { documentIds: [documentId] });
-
-const isYearResult = ({ kind, period, orgUnit }: DocumentFigure, { year, unitId }: Target): boolean =>
-  isResultKind(kind) && period === String(year) && orgUnit?.id === unitId;
 
 const getChosen = (
   figures: readonly DocumentFigure[],
