@@ -9,6 +9,7 @@ import {
   statedChangeDiffers,
   twoValues,
 } from '../rules.ts';
+import { dropSettled } from './drop-settled.ts';
 import type { Figures } from './load-rows.ts';
 
 type Subject = ScorecardRow['parts'][number];
@@ -57,8 +58,9 @@ export const findContradictions = async (
         allVersions: true,
       })
     : [];
+  const unsettled = await dropSettled({ db }, versions);
   const own = (row: (typeof subjects)[number]): Value[] =>
-    versions.filter(
+    unsettled.filter(
       (value) =>
         value.indicatorId === row.indicator.id &&
         value.unit.id === row.unit.id &&
