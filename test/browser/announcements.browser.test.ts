@@ -70,9 +70,24 @@ describe('an announcement', () => {
       const text = page.getByRole('textbox', { name: 'Nội dung thông báo' });
       await text.waitFor();
       expect(await text.locator('.todo').count()).toBe(4);
-      for (let left = 4; left > 0; left--) {
+      await button(page, 'Công bố').click();
+      const dialog = page.getByRole('dialog');
+      await dialog.getByRole('checkbox', { name: /đồng ý công bố/ }).waitFor();
+      await dialog.getByText('Chưa công bố được: còn 4 chỗ phải xử lý.').waitFor();
+      await expectAccessibleAtBothSizes(page);
+      await dialog
+        .getByRole('button', { name: /^Còn phải làm/ })
+        .last()
+        .click();
+      await dialog.waitFor({ state: 'detached' });
+      const last = text.locator('.todo').last();
+      expect(await last.getAttribute('class')).toContain('selectednode');
+      const top = (await last.boundingBox())!.y;
+      expect(top > 0 && top < page.viewportSize()!.height).toBe(true);
+      await page.keyboard.type('Nhận định thứ 4 của văn phòng.');
+      for (let left = 3; left > 0; left--) {
         await text.locator('.todo').first().click();
-        await page.keyboard.type(`Nhận định thứ ${5 - left} của văn phòng.`);
+        await page.keyboard.type(`Nhận định thứ ${4 - left} của văn phòng.`);
       }
       await page.getByLabel('Tóm tắt trong một, hai câu').fill('Kết quả năm 2021 và phương hướng năm 2022.');
       await saved(page);
@@ -101,6 +116,7 @@ describe('an announcement', () => {
       await page.getByText('Không còn vướng mắc; có thể công bố.').waitFor();
       await expectAccessible(page);
       await button(page, 'Công bố').click();
+      await dialog.getByText('Để công bố, hãy đánh dấu ô xác nhận ở trên.').waitFor();
       // The figures come from reports that are not public: whoever publishes reads which.
       await page
         .getByRole('dialog')

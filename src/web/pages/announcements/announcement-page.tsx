@@ -2,6 +2,7 @@
 import { Link } from '@tanstack/react-router';
 import type { Editor } from '@tiptap/core';
 import { useMemo, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { type Announcement, contract } from '../../../features/announcements/contract.ts';
 import { addressOf } from '../../client.ts';
 import { LongTextField, TextField } from '../../components/fields.tsx';
@@ -20,6 +21,7 @@ import { DeleteDraft } from './delete-draft.tsx';
 import { DraftHistory } from './draft-history.tsx';
 import { DraftUpdates } from './draft-updates.tsx';
 import { FactPicker } from './fact-picker.tsx';
+import { type Hindrance, showHindrance } from './hindrances.tsx';
 import { LeftOutCard } from './left-out-card.tsx';
 import { NextYearNote } from './next-year-note.tsx';
 import { PaperCard } from './paper-card.tsx';
@@ -51,6 +53,11 @@ function Page({ loaded }: { loaded: Announcement }) {
   const [editor, setEditor] = useState<Editor | null>(null);
   const [open, setOpen] = useState<Picker | 'typed' | 'publish' | null>(null);
   const close = () => setOpen(null);
+  const show = (hindrance: Hindrance) => {
+    // An open dialog would take the focus back.
+    flushSync(close);
+    showHindrance(editor, hindrance);
+  };
   const mayWrite = may('announcements.write');
   return (
     <>
@@ -63,7 +70,7 @@ function Page({ loaded }: { loaded: Announcement }) {
       <div className="main-aside">
         <Texts work={work} mayWrite={mayWrite} onReady={setEditor} onOpen={setOpen} />
         <div className="stack">
-          <ChangesCard work={work} mayWrite={mayWrite} onReview={() => setOpen('typed')} />
+          <ChangesCard work={work} mayWrite={mayWrite} onReview={() => setOpen('typed')} onShow={show} />
           <LeftOutCard work={work} mayWrite={mayWrite} />
           {mayWrite && <PhotoCard work={work} editor={editor} />}
           <PaperCard work={work} mayWrite={mayWrite} />
@@ -101,6 +108,7 @@ function Page({ loaded }: { loaded: Announcement }) {
         opened={open === 'publish'}
         onClose={close}
         onReview={() => setOpen('typed')}
+        onShow={show}
       />
       {work.theirs && <ConflictDialog mine={copy} theirs={work.theirs} onSettle={work.settle} />}
     </>

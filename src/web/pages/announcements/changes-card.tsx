@@ -2,16 +2,23 @@ import { type Announcement, contract, type FactChange } from '../../../features/
 import { toastProblem } from '../../components/undo-toast.tsx';
 import { useLang, useWords } from '../../i18n.ts';
 import { useWrite } from '../../use-endpoint.ts';
+import { type Hindrance, Hindrances } from './hindrances.tsx';
 import { TypedNumbersNote } from './typed-numbers.tsx';
 import type { WorkingCopy } from './use-working-copy.ts';
 import { words } from './words.ts';
 
-type Props = { work: WorkingCopy; mayWrite: boolean; onReview: () => void };
+type Props = {
+  work: WorkingCopy;
+  mayWrite: boolean;
+  onReview: () => void;
+  onShow: (hindrance: Hindrance) => void;
+};
 
-export function ChangesCard({ work, mayWrite, onReview }: Props) {
+export function ChangesCard({ work, mayWrite, onReview, onShow }: Props) {
   const t = useWords(words);
   const accept = useWrite(contract.acceptFactChanges, { refreshes: ['/api/announcements'] });
   const { server } = work;
+  const isReady = !server.hindrances.length && !server.warnings.length && !server.isResolutionDraft;
   const take = async (factId: string) => {
     if (work.status.state !== 'saved' && !(await work.save())) return;
     await work
@@ -48,7 +55,10 @@ export function ChangesCard({ work, mayWrite, onReview }: Props) {
         </>
       )}
       <TypedNumbersNote work={work} onReview={onReview} />
-      <Hindrances announcement={server} />
+      <h3>{t('hindrances')}</h3>
+      <Warnings announcement={server} />
+      <Hindrances hindrances={server.hindrances} onShow={onShow} />
+      {isReady && <p className="small muted">{t(server.changes.length ? 'readyButChanged' : 'ready')}</p>}
     </section>
   );
 }
@@ -84,30 +94,18 @@ export function ChangedFiguresNote({ changes }: Pick<Announcement, 'changes'>) {
   );
 }
 
-export function Hindrances({ announcement }: { announcement: Announcement }) {
+/** None of these blocks publishing. */
+export function Warnings({ announcement }: { announcement: Announcement }) {
   const t = useWords(words);
   const lang = useLang();
   return (
     <>
-      <h3>{t('hindrances')}</h3>
       {announcement.isResolutionDraft && <p className="note warn small">{t('resolutionDraft')}</p>}
       {announcement.warnings.map(({ code, message }) => (
         <p key={code + message.vi} className="note warn small">
           {message[lang]}
         </p>
       ))}
-      {announcement.hindrances.length === 0 ? (
-        !announcement.isResolutionDraft &&
-        announcement.warnings.length === 0 && (
-          <p className="small muted">{t(announcement.changes.length ? 'readyButChanged' : 'ready')}</p>
-        )
-      ) : (
-        <ul className="plain lines small">
-          {announcement.hindrances.map((one) => (
-            <li key={one.code + one.message.vi}>{one.message[lang]}</li>
-          ))}
-        </ul>
-      )}
     </>
   );
 }

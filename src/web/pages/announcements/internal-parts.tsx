@@ -16,7 +16,7 @@ export function InternalParts({ parts, isConfirmed, onConfirm }: Props) {
   return (
     <section className="stack tight" aria-labelledby="internal-parts">
       <h3 id="internal-parts">{t('internalParts', { count: parts.length })}</h3>
-      <ul className="plain lines small" style={{ maxHeight: 260, overflowY: 'auto' }}>
+      <ul className="plain lines small">
         {parts.map((part) => (
           <li key={`${part.kind} ${part.text}`}>
             <span style={{ overflowWrap: 'anywhere' }}>

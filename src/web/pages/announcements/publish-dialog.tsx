@@ -10,15 +10,22 @@ import { useRead, useWrite } from '../../use-endpoint.ts';
 import { useForm } from '../../use-form.ts';
 import { useApprovedNote } from '../approvals/approval-step.tsx';
 import { OverlookedNote } from '../year-papers/overlooked-note.tsx';
-import { ChangedFiguresNote, Hindrances } from './changes-card.tsx';
+import { ChangedFiguresNote, Warnings } from './changes-card.tsx';
+import { type Hindrance, Hindrances } from './hindrances.tsx';
 import { InternalParts } from './internal-parts.tsx';
 import { TypedNumbersNote } from './typed-numbers.tsx';
 import type { WorkingCopy } from './use-working-copy.ts';
 import { words } from './words.ts';
 
-type Props = { work: WorkingCopy; opened: boolean; onClose: () => void; onReview: () => void };
+type Props = {
+  work: WorkingCopy;
+  opened: boolean;
+  onClose: () => void;
+  onReview: () => void;
+  onShow: (hindrance: Hindrance) => void;
+};
 
-export function PublishDialog({ work, opened, onClose, onReview }: Props) {
+export function PublishDialog({ work, opened, onClose, ...actions }: Props) {
   const t = useWords(words);
   return (
     <Dialog
@@ -26,12 +33,14 @@ export function PublishDialog({ work, opened, onClose, onReview }: Props) {
       onClose={onClose}
       title={t(work.server.status === 'draft' ? 'publish' : 'correct')}
     >
-      <PublishForm work={work} onDone={onClose} onReview={onReview} />
+      <PublishForm work={work} onDone={onClose} {...actions} />
     </Dialog>
   );
 }
 
-function PublishForm({ work, onDone, onReview }: Pick<Props, 'work' | 'onReview'> & { onDone: () => void }) {
+type FormProps = Pick<Props, 'work' | 'onReview' | 'onShow'> & { onDone: () => void };
+
+function PublishForm({ work, onDone, onReview, onShow }: FormProps) {
   const t = useWords(words);
   const { server } = work;
   const isDraft = server.status === 'draft';
@@ -49,6 +58,7 @@ function PublishForm({ work, onDone, onReview }: Pick<Props, 'work' | 'onReview'
   const correct = useWrite(contract.correctAnnouncement, { refreshes });
   const sources = useRead(contract.listAnnouncementSources, { id: server.id }, { enabled: isSaved });
   const parts = sources.data?.internalParts ?? [];
+  const needsConfirmation = parts.length > 0 && !isConfirmed;
   const save = () => {
     const input = {
       id: server.id,
@@ -71,15 +81,13 @@ function PublishForm({ work, onDone, onReview }: Pick<Props, 'work' | 'onReview'
       onSaved={onSaved}
       onCancel={onDone}
       submitLabel={t(isDraft ? 'publish' : 'correct')}
-      isDisabled={
-        server.hindrances.length > 0 || !sources.isSuccess || !isSaved || (parts.length > 0 && !isConfirmed)
-      }
+      isDisabled={server.hindrances.length > 0 || !sources.isSuccess || !isSaved || needsConfirmation}
     >
       <p>{t(isDraft ? 'publishWhy' : 'correctWhy')}</p>
       <ChangedFiguresNote changes={server.changes} />
       <OverlookedNote period={server.snapshot.period} />
       <TypedNumbersNote work={work} onReview={onReview} />
-      <Hindrances announcement={server} />
+      <Warnings announcement={server} />
       <InternalParts
         parts={parts}
         isConfirmed={isConfirmed}
@@ -93,6 +101,11 @@ function PublishForm({ work, onDone, onReview }: Pick<Props, 'work' | 'onReview'
       )}
       {!isDraft && !approvedNote && (
         <LongTextField label={t('correctNote')} required maxLength={1000} {...form.field('note')} />
+      )}
+      <Hindrances hindrances={server.hindrances} onShow={onShow} />
+      {!isSaved && <p className="note bad small">{t('blockedUnsaved')}</p>}
+      {needsConfirmation && server.hindrances.length === 0 && (
+        <p className="small muted">{t('blockedUnconfirmed')}</p>
       )}
     </Form>
   );
