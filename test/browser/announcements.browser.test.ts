@@ -137,6 +137,33 @@ describe('an announcement', () => {
     });
   });
 
+  it('has reminders that are dismissed by mouse and keyboard, which can be undone', async () => {
+    await app.withPage('vanphong', WIDE, async (page) => {
+      await openConference(page);
+      await button(page, 'Soạn thông báo').click();
+      await button(page, 'Soạn bản mới').click();
+      const dismiss = button(page, /^Bỏ lời nhắc: /);
+      await dismiss.first().click();
+      expect(await dismiss.count()).toBe(3);
+      await button(page, 'Hoàn tác').click();
+      expect(await dismiss.count()).toBe(4);
+      await expectAccessibleAtBothSizes(page);
+      const paragraphs = () => page.locator('.paper-text p').allTextContents();
+      const before = await paragraphs();
+      await page
+        .locator('.paper-text p')
+        .first()
+        .click({ position: { x: 2, y: 8 } });
+      for (const key of ['Enter', 'Space']) {
+        await page.keyboard.press('Tab');
+        await page.keyboard.press(key);
+      }
+      expect(await dismiss.count()).toBe(2);
+      expect(await paragraphs()).toEqual(before);
+      await page.getByText('Chưa công bố được: còn 2 chỗ phải xử lý.').waitFor();
+    });
+  });
+
   it('shows both texts to the second of two people who edit it at once', async () => {
     await app.withPage('vanphong', WIDE, async (first) => {
       await first.goto('/app/announcements');

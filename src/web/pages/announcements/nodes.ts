@@ -3,6 +3,7 @@
 import { mergeAttributes, Node } from '@tiptap/core';
 import { Plugin, PluginKey } from '@tiptap/pm/state';
 import { Decoration, DecorationSet } from '@tiptap/pm/view';
+import { todoView } from './todo-view.ts';
 import { typeOver } from './type-over.ts';
 
 /** How the nodes look and speak; given by the page, because it knows the language and the addresses. */
@@ -11,6 +12,7 @@ export type NodeWords = {
   photoSrc: (photoId: string) => string;
   targetsHere: string;
   todo: string;
+  dismissTodo: string;
   todoHint: (prompt: string) => string;
 };
 
@@ -118,6 +120,7 @@ export const targetsNode = (words: NodeWords) =>
 
 export const todoNode = (words: NodeWords) =>
   block('todo', ['prompt'], {
+    addNodeView: () => todoView(words.dismissTodo),
     addProseMirrorPlugins: () => [typeOver('todo')],
     parseHTML: () => [
       {

@@ -35,6 +35,7 @@ export function TextEditor(props: Props) {
       photoSrc: (photoId) => addressOf(contract.downloadPhoto, { id: announcementId, photoId }),
       targetsHere: t('targetsHere'),
       todo: t('todo'),
+      dismissTodo: t('dismissTodo'),
       todoHint: (prompt) => (mayWrite && Object.values(PROMPTS).includes(prompt) ? t('remarksHint') : ''),
     }),
     [t, announcementId, mayWrite],
