@@ -44,6 +44,15 @@ it.each([
   expect(await pairs()).toEqual(['930 và 910']);
 });
 
+it('does not list a round figure that a later report states with more digits', async () => {
+  const { save, pairs } = await openYear();
+  await save(10, 910);
+  await save(20, 914);
+  expect(await pairs()).toEqual([]);
+  await save(25, 916);
+  expect(await pairs()).toEqual(['916 và 914']);
+});
+
 it('keeps the contradiction between two others when a third figure is withdrawn', async () => {
   const { world, save, pairs } = await openYear();
   await save(10, 910);

@@ -1,4 +1,6 @@
 // Every version of a value is kept, but one that a person has taken back or decided against contradicts nothing.
+import { decimal } from '../../../kernel/decimal.ts';
+import { lastPlaceOf, SAME_FIGURE } from '../../../kernel/rounding.ts';
 import type { Context } from '../../../store/context.ts';
 import { type DocumentFigure, listFigures } from '../../document-figures/index.ts';
 import { SEES_ALL } from '../../documents/index.ts';
@@ -17,6 +19,14 @@ const figuresOf = (version: Value, atPlace: readonly DocumentFigure[]): readonly
   const own = atPlace.filter(({ subjectId }) => subjectId === version.indicatorId);
   const ofPeriod = own.filter(({ period }) => period === version.period);
   return [ofPeriod, own].find((one) => one.length > 0) ?? atPlace;
+};
+
+/** 8.240 after 8.200 is the same figure with more digits, so nobody is asked to choose between them. */
+const refines = (later: Value, earlier: Value): boolean => {
+  if (later.value === null || earlier.value === null) return false;
+  const [exact, round] = [decimal(later.value), decimal(earlier.value)];
+  const off = exact.minus(round).abs();
+  return off.lt(lastPlaceOf(round)) && off.lte(round.abs().times(SAME_FIGURE));
 };
 
 /** `versions`: newest first. Current ones always remain. */
@@ -43,7 +53,8 @@ export const dropSettled = async (
     accepted.has(placeOf(version)) ||
     readFrom(version).some(({ correctedAt, addedAt }) => correctedAt ?? addedAt);
   const settles = (later: Value, earlier: Value) =>
-    later.value !== null && (isChosen(later) || later.source?.documentId === earlier.source?.documentId);
+    later.value !== null &&
+    (isChosen(later) || refines(later, earlier) || later.source?.documentId === earlier.source?.documentId);
 
   const open = new Set(
     cells
