@@ -103,6 +103,8 @@ export const YearResult = StatedValue.extend({
     .optional(),
   /** Set where it is the growth, or the value in US dollars, of an amount that a later document has revised. */
   isOutdated: z.literal(true).optional(),
+  /** The same amount in another currency, as its own document states that. */
+  equivalent: z.object({ value: DecimalString, unit: z.string() }).optional(),
   /** Set where it was estimated before the last two months of the year, which later documents report on. */
   isForecast: z.literal(true).optional(),
   /** A different figure of another document, where no date tells which of the two is newer. */

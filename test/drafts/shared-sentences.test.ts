@@ -32,7 +32,7 @@ beforeAll(async () => {
   const world = await newWorld();
   await adoptTargets(world, TARGETS);
   await acceptAll(world, REVIEW);
-  await acceptAll(world, 'Kinh tế năm 2024\n28/12/2024\nQuy mô GRDP đạt 3,9 tỷ USD.');
+  await acceptAll(world, 'Kinh tế năm 2024\n28/12/2024\nQuy mô GRDP đạt 98.400 tỷ đồng (3,9 tỷ USD).');
   const { id, content } = await composeDraft(world);
   const { picture } = must(await world.call('nga', announcements.previewAnnouncement, { id }));
   text = plainText(content);

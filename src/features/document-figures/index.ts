@@ -20,6 +20,6 @@ export {
   isCount,
 } from './rules/count-subjects.ts';
 export { isAtPlaceOf } from './rules/places.ts';
-export { chooseYearResults, isForecast, isRestatementOf, isRoundingOf } from './rules.ts';
+export { agree, chooseYearResults, isForecast, isRestatementOf, isRoundingOf } from './rules.ts';
 export const documentFigures = slice({ name: 'document-figures', contract, verbs });
 export { isTableRow } from './rules/table-rows.ts';

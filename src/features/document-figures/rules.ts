@@ -27,11 +27,13 @@ const hasNumber = ({ value, valueMin, relations }: DocumentFigure): boolean =>
 /** A larger revision changes the growth and the share that were stated with the figure. */
 const SAME_UNROUNDED = 0.002;
 
+type Amount = Pick<DocumentFigure, 'value' | 'unit' | 'qualifier' | 'kind'>;
+
 /**
  * A comparison applies only to the figure with which it was stated, so it is not taken from a document with another
  * figure.
  */
-const agree = (a: DocumentFigure, b: DocumentFigure): boolean => {
+export const agree = (a: Amount, b: Amount): boolean => {
   if (a.value === null || b.value === null) return true;
   const other = a.unit && b.unit ? convertMeasure(b.value, b.unit, a.unit) : b.value;
   if (other === null) return false;
@@ -42,6 +44,8 @@ const agree = (a: DocumentFigure, b: DocumentFigure): boolean => {
   // "Trên 20.000" does not round 19.680.
   const [{ qualifier }, exact] = rough === x ? [a, y] : [b, x];
   if (qualifier !== null && exact.lt(rough) !== qualifier.startsWith('<')) return false;
+  // 64.180 can be rounded or cut off to 64.000, but not to 65.000.
+  if (rough.minus(exact).gt(lastPlaceOf(rough).div(2))) return false;
   const isRevised = rough === y && a.kind === 'actual' && b.kind === 'estimate';
   return !isRevised && off.lt(lastPlaceOf(rough)) && off.lte(x.abs().times(SAME_FIGURE));
 };
@@ -164,8 +168,15 @@ type Chosen = { result: YearResult; figure: DocumentFigure };
 const isGrowthOnly = ({ unit, value, relations }: DocumentFigure): boolean =>
   unit === '%' && relations.some((one) => one.type === 'yoy_pct' && one.value === value);
 
+const currencyOf = ({ unit }: DocumentFigure): string | undefined =>
+  /đồng(?! chí)|USD/u.exec(unit ?? '')?.[0];
+
+const isRevisedSince = (stated: DocumentFigure, current: YearResult): boolean =>
+  !agree(current, stated) &&
+  !(current.source.documentId === stated.source.documentId && isRestatementOf(stated, current));
+
 /** "90 triệu đồng, tương đương 3.600 USD" and "900 tỷ đồng; tăng 9%" are one figure, which a revision replaces as a whole. */
-const withOutdated = (chosen: readonly Chosen[], figures: readonly DocumentFigure[]): Chosen[] => {
+const withOwnAmounts = (chosen: readonly Chosen[], figures: readonly DocumentFigure[]): Chosen[] => {
   const keyOf = ({ source, period, name }: DocumentFigure) =>
     [source.documentId, period, name.toLowerCase()].join();
   const amounts = Map.groupBy(
@@ -176,10 +187,17 @@ const withOutdated = (chosen: readonly Chosen[], figures: readonly DocumentFigur
   return chosen.map(({ result, figure }) => {
     const leads = ({ unit }: DocumentFigure) =>
       isGrowthOnly(figure) || (figure.unit?.startsWith('USD') && unit?.startsWith('triệu đồng'));
-    const amount = amounts.get(keyOf(figure))?.find(leads);
+    const beside = amounts.get(keyOf(figure)) ?? [];
+    const amount = beside.find(leads);
     const current = amount && results.get(amount.subjectId);
-    const isOutdated = amount && current && isReplacedBy(amount, current);
-    return { result: isOutdated ? { ...result, isOutdated } : result, figure };
+    const isOutdated = amount && current && isRevisedSince(amount, current);
+    const currency = currencyOf(figure);
+    const other = currency ? beside.find((one) => (currencyOf(one) ?? currency) !== currency) : undefined;
+    const equivalent = other?.value && other.unit && { value: other.value, unit: other.unit };
+    return {
+      result: { ...result, ...(isOutdated && { isOutdated }), ...(equivalent && { equivalent }) },
+      figure,
+    };
   });
 };
 
@@ -304,5 +322,5 @@ export const chooseYearResults = (
     };
     return [{ result, figure: newest }];
   });
-  return withWholes(withOutdated(chosen, saved), saved);
+  return withWholes(withOwnAmounts(chosen, saved), saved);
 };

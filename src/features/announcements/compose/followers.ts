@@ -2,6 +2,7 @@
 // of what it counts.
 import { convertMeasure } from '../../../kernel/measure.ts';
 import { type MeasureToWrite, RAISED_TOTAL } from '../../../prose/write/index.ts';
+import { agree } from '../../document-figures/index.ts';
 import { capitalWords } from '../selection/investments.ts';
 import { asAmount } from './related-targets.ts';
 import type { ResultToWrite } from './results.ts';
@@ -30,12 +31,25 @@ const isConverted = (dong: MeasureToWrite, dollars: MeasureToWrite): boolean => 
 const meaningOf = ({ indicator }: MeasureToWrite): string =>
   asAmount(indicator.replace(/ \(giá hiện hành\)/u, ''));
 
+const asFigure = ({ value, unit, qualifier }: Pick<MeasureToWrite, 'value' | 'unit' | 'qualifier'>) => ({
+  value: value ?? null,
+  unit: unit?.replace(/\/.*/, '') ?? null,
+  qualifier: qualifier ?? null,
+  kind: 'actual' as const,
+});
+
+/** Of two amounts in different currencies: whether one document states both. */
+export const isStatedWith = ({ equivalent, source }: ResultToWrite, lead: ResultToWrite): boolean =>
+  equivalent
+    ? agree(asFigure(lead.measure), asFigure(equivalent))
+    : source?.documentId === lead.source?.documentId;
+
 /** "Xuất khẩu gạo đạt 580.000 tấn, tương đương 339 triệu USD". */
 const isEquivalent = (one: ResultToWrite, lead: ResultToWrite): boolean => {
   const [own, first] = [one.measure, lead.measure];
   if (one.wholeId || lead.wholeId) return false;
   if (isConverted(first, own) || (isConverted(own, first) && (lead.isTarget || isRightAfter(one, lead))))
-    return meaningOf(own) === meaningOf(first);
+    return meaningOf(own) === meaningOf(first) && isStatedWith(one, lead);
   const isValueOfGoods = own.unit?.includes('USD') && /tấn/u.test(first.unit ?? '');
   return isValueOfGoods === true && own.indicator === first.indicator && isRightAfter(one, lead);
 };

@@ -5,6 +5,7 @@ import { type MeasureToWrite, OF_PROVINCES } from '../../../prose/write/index.ts
 import type { ScorecardRow, SnapshotContent } from '../../assessments/index.ts';
 import { isCount, isTableRow } from '../../document-figures/index.ts';
 import { isGrowthFigure } from '../../readings/index.ts';
+import { isStatedWith } from './followers.ts';
 import { joinResults } from './join-results.ts';
 import { resultToWrite } from './measures.ts';
 import { withoutMisplacedComparisons } from './misplaced-comparisons.ts';
@@ -40,6 +41,7 @@ export type ResultToWrite = {
   wholeId?: string | undefined;
   /** The projects or firms whose capital it is. */
   capitalOf?: string | undefined;
+  equivalent?: YearResult['equivalent'];
   /** Its document states it with the growth that is the result of the target before it. */
   isGrownAmount?: boolean;
   /** Of a sector of the economy: its place among the parts of a whole. */
@@ -93,6 +95,7 @@ const ofSubject = ({ result, position, isComposed, capitalOf }: OtherResult): Re
     subjectId: result.subjectId,
     wholeId: result.whole?.subjectId,
     capitalOf,
+    equivalent: result.equivalent,
     rank: sector?.rank,
   };
 };
@@ -130,6 +133,8 @@ const besideTarget = (
 ): ResultToWrite => {
   const { indicator } = row;
   const own = ofSubject(other);
+  const isInDollars = /^USD/u.test(own.measure.unit ?? '') && /^triệu đồng/u.test(indicator?.unit ?? '');
+  const isApart = isInDollars && !isStatedWith(own, target);
   const measure = {
     // The target's sentence has its own year before.
     ...withoutPrevious(own.measure),
@@ -138,10 +143,10 @@ const besideTarget = (
       indicator: target.measure.indicator,
       change: own.measure.change ?? ('to' as const),
     }),
-    continues: true,
+    continues: !isApart,
     isEquivalent:
       (isFirst && (isCountOfRate(row, other.result) || isLongCount(row, own.measure))) ||
-      (/^USD/u.test(own.measure.unit ?? '') && /^triệu đồng/u.test(indicator?.unit ?? '')) ||
+      (isInDollars && !isApart) ||
       (target.measure.unit === '% kế hoạch' && /đồng$/u.test(own.measure.unit ?? '')),
   };
   const isGrownAmount = isAmountOfGrowth(row, asRead ?? other.result) && measure.relations.length === 0;
