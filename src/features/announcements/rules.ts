@@ -5,3 +5,4 @@ export * from './rules/publishing.ts';
 export * from './rules/remarks.ts';
 export * from './rules/results.ts';
 export * from './rules/sentences.ts';
+export * from './rules/toggle-result.ts';

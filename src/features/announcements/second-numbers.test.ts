@@ -92,7 +92,7 @@ it('counts an older sentence with a plain denominator as composed', () => {
   const older = createResultWriter({ ...snapshot, facts: snapshot.facts.filter(({ second }) => !second) });
   const sentence = writeTogether(older, older.results);
   expect(marked(sentence)).toContain('[39]/63');
-  expect(findStyle(sentence, writer, writer.results)).toBe(0);
+  expect(findStyle(sentence, writer, writer.results, [])).toBe(0);
 });
 
 it('updates a draft where only the denominator was revised', async () => {

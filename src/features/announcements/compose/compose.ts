@@ -1,6 +1,7 @@
 // Composes the first draft from the figures, the conference and the next resolution, with placeholders for
 // judgements that only people can make.
 import { AREA_WORDS, AREAS } from '../../../kernel/figures.ts';
+import { itemAt } from '../../../kernel/must-get.ts';
 import { type Fact, factsByKey, type SnapshotContent } from '../../assessments/index.ts';
 import type { Conference } from '../../conferences/index.ts';
 import type { Block, Content, Run, Section } from '../contract.ts';
@@ -12,10 +13,8 @@ import { countBlocks } from './counts.ts';
 import { earlierParts } from './earlier-parts.ts';
 import { type NextYear, nextSection } from './next-year.ts';
 import { decisionItems, openingBlocks } from './opening.ts';
-import { inParagraphs } from './paragraphs.ts';
-import { withParts } from './parts.ts';
 import { resolutionName } from './resolution-name.ts';
-import { createResultWriter, type ResultWriter } from './result-writer.ts';
+import { createResultWriter, type ResultWriter, writeAreas } from './result-writer.ts';
 import { shortcomingsSection } from './shortcomings.ts';
 
 export type Material = {
@@ -29,13 +28,13 @@ export type Material = {
 };
 
 const areaBlocks = (writer: ResultWriter): Block[] => {
-  const results = withParts(writer.results.filter(({ isComposed }) => isComposed));
+  const paragraphs = writeAreas(writer);
   return AREAS.flatMap((area, at): Block[] => {
-    const own = results.filter(({ position }) => position.area === area);
+    const own = itemAt(paragraphs, at);
     if (!own.length) return [];
     return [
       { kind: 'heading', text: AREA_WORDS[area].vi },
-      ...inParagraphs(own).flatMap((measures, i) => paragraph(writer.write(measures, at + i))),
+      ...own.flatMap(paragraph),
       ...earlierParts(writer, area),
       ...conflictingFigures(writer, area),
     ];

@@ -1,7 +1,9 @@
 // Writes any selection of a snapshot's results, with their numbers bound to its facts.
-import { type MeasureToWrite, writeParagraph } from '../../../prose/write/index.ts';
+import { AREAS } from '../../../kernel/figures.ts';
+import { type MeasureToWrite, STYLE_COUNT, writeParagraph } from '../../../prose/write/index.ts';
 import { factsByKey, measuredRows, type SnapshotContent } from '../../assessments/index.ts';
 import type { ResultItem, Run } from '../contract.ts';
+import { splitSentences, textOf, trimStart } from '../rules.ts';
 import { binder } from './binder.ts';
 import { wholeLocality } from './own-place.ts';
 import { inParagraphs } from './paragraphs.ts';
@@ -44,6 +46,23 @@ export const listStatements = ({ results }: ResultWriter, chosen: Iterable<Resul
 
 export const writeTogether = (writer: ResultWriter, chosen: Iterable<ResultToWrite>, style = 0): Run[] =>
   writer.write(inParagraphs(listStatements(writer, chosen)).flat(), style);
+
+/** The paragraphs of a first draft, for each of `AREAS`. `shift` moves all sentences on to a later style. */
+export const writeAreas = ({ results, write }: ResultWriter, shift = 0): Run[][][] => {
+  const statements = withParts(results.filter(({ isComposed }) => isComposed));
+  return AREAS.map((area, at) =>
+    inParagraphs(statements.filter(({ position }) => position.area === area)).map((measures, i) =>
+      write(measures, at + i + shift),
+    ),
+  );
+};
+
+/** The sentences of a first draft as it words them, then in the other styles, which an updated draft may have. */
+export const listDraftSentences = (writer: ResultWriter): Run[][] => {
+  const paragraphs = Array.from({ length: STYLE_COUNT }, (_, shift) => writeAreas(writer, shift)).flat(2);
+  const sentences = paragraphs.flatMap(splitSentences).map(trimStart);
+  return [...new Map(sentences.map((runs) => [textOf(runs), runs])).values()];
+};
 
 /** Each result as a sentence of its own, for the editor to add or remove. */
 export const writeEach = ({ results, write }: ResultWriter): ResultItem[] =>

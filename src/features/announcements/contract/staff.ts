@@ -117,6 +117,13 @@ export const ResultItem = z.object({
 });
 export type ResultItem = z.output<typeof ResultItem>;
 
+export const ResultList = z.object({
+  results: z.array(ResultItem),
+  /** The sentences of a first draft in each of their wordings, so that a removed result can return to its own. */
+  sentences: z.array(z.array(Run)),
+});
+export type ResultList = z.output<typeof ResultList>;
+
 export const Origins = z.object({
   quotes: z.array(z.object({ source: SourceRef, issuedOn: Day.nullable(), passage: Passage.nullable() })),
   facts: z.array(
@@ -245,7 +252,7 @@ export const staffContract = {
     permission: 'announcements.read',
     summary: 'Results of the year, each as a sentence ready to be set into the text or taken out of it',
     input: One,
-    output: z.object({ results: z.array(ResultItem) }),
+    output: ResultList,
   }),
   listAnnouncementOrigins: endpoint({
     method: 'GET',

@@ -64,7 +64,7 @@ export const removeResult = (content: Content, factIds: readonly string[]): Cont
   );
 };
 
-type Result = Pick<ResultItem, 'area' | 'theme' | 'runs' | 'factIds'>;
+export type Result = Pick<ResultItem, 'area' | 'theme' | 'runs' | 'factIds'>;
 
 const isHeadingOf = (area: Result['area'], block: Block): boolean =>
   block.kind === 'heading' && block.text === AREA_WORDS[area].vi;

@@ -4,7 +4,13 @@ import { firstOf, itemAt, mustGet } from '../../../kernel/must-get.ts';
 import type { Fact } from '../../assessments/index.ts';
 import { inParagraphs } from '../compose/paragraphs.ts';
 import type { Statement } from '../compose/parts.ts';
-import { listStatements, type ResultWriter, writeEach, writeTogether } from '../compose/result-writer.ts';
+import {
+  listDraftSentences,
+  listStatements,
+  type ResultWriter,
+  writeEach,
+  writeTogether,
+} from '../compose/result-writer.ts';
 import type { ResultToWrite } from '../compose/results.ts';
 import { retext } from '../compose/retext.ts';
 import { themeOf } from '../compose/topics.ts';
@@ -34,6 +40,8 @@ export type UpdatedResults = Updated & { addedFactIds: string[] };
 
 type State = Figures & {
   successors: Successors;
+  /** The sentences that a first draft of `before` can have. */
+  drafted: readonly Run[][];
   /** The results of `before` whose numbers the runs print. */
   resultsIn: (runs: readonly Run[]) => ResultToWrite[];
   /** The results of `before` that the editor added. */
@@ -84,7 +92,7 @@ const remindOfChosen = ({ successors, chosen }: State, old: ResultToWrite): stri
 
 const updateSentence = (state: State, sentence: Run[]): Edit => {
   const old = state.resultsIn(sentence);
-  const style = old.length ? findStyle(sentence, state.before, old) : null;
+  const style = old.length ? findStyle(sentence, state.before, old, state.drafted) : null;
   const reminders = old.flatMap((one) => remindOfChosen(state, one));
   if (style === null)
     return {
@@ -142,7 +150,7 @@ export const updateResults = (content: Content, figures: Figures): UpdatedResult
   const chosen = new Set(
     before.snapshot.facts.flatMap((fact) => (figures.addedFactIds.has(fact.id) && resultOf(fact)) || []),
   );
-  const state = { ...figures, chosen, successors, resultsIn, unplaced };
+  const state = { ...figures, chosen, successors, drafted: listDraftSentences(before), resultsIn, unplaced };
   const edited = editSentences(content, (sentence) => updateSentence(state, sentence));
   const added = addUnplaced(state, edited.content);
   return {

@@ -3,7 +3,7 @@ import { lowerFirst, STYLE_COUNT } from '../../../prose/write/index.ts';
 import { type ResultWriter, writeTogether } from '../compose/result-writer.ts';
 import type { ResultToWrite } from '../compose/results.ts';
 import type { Run } from '../contract.ts';
-import { textOf } from '../rules.ts';
+import { holdsResult, textOf } from '../rules.ts';
 
 const OPENING = /^\s*(?:(?:Bên cạnh|Cùng với|Trong) đó, )?/u;
 
@@ -27,20 +27,31 @@ const withPlainSeconds = (runs: readonly Run[], { snapshot }: ResultWriter): Run
     snapshot.facts.some(({ id, second }) => second && id === run.factId) ? { text: run.text } : run,
   );
 
-/** The style nearest to the sentence; null where the editor has changed its words or marked any of them. */
+/**
+ * The style nearest to the sentence; null where the editor has changed its words or marked any of them. `drafted`: the
+ * sentences of a first draft, whose clauses keep their words when a result beside them is removed.
+ */
 export const findStyle = (
   sentence: readonly Run[],
   writer: ResultWriter,
   results: readonly ResultToWrite[],
+  drafted: readonly Run[][],
 ): number | null => {
   if (!isPlain(sentence)) return null;
   const clauses = clausesOf(sentence);
-  const styles = Array.from({ length: STYLE_COUNT }, (_, style) => {
-    const runs = writeTogether(writer, results, style);
-    return [...clausesOf(runs), ...clausesOf(withPlainSeconds(runs, writer))];
-  });
+  const wordingsOf = (runs: readonly Run[]) => [
+    ...clausesOf(runs),
+    ...clausesOf(withPlainSeconds(runs, writer)),
+  ];
+  const together = Array.from({ length: STYLE_COUNT }, (_, style) => writeTogether(writer, results, style));
+  const styles = together.map(wordingsOf);
+  const factIds = together.flat().flatMap(({ factId }) => factId ?? []);
+  const composed = [
+    ...styles.flat(),
+    ...drafted.filter((runs) => holdsResult(runs, factIds)).flatMap(wordingsOf),
+  ];
   // The clauses of one sentence can differ in style once some were removed.
-  if (!clauses.every((clause) => styles.some((written) => written.includes(clause)))) return null;
+  if (!clauses.every((clause) => composed.includes(clause))) return null;
   const matches = styles.map((written) => clauses.filter((clause) => written.includes(clause)).length);
   return matches.indexOf(Math.max(...matches));
 };

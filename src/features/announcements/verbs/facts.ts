@@ -2,7 +2,7 @@
 import { type Fact, getSnapshotContent, type SnapshotContent } from '../../assessments/index.ts';
 import type { Verb } from '../../slice.ts';
 import { factLabel, factText } from '../compose/fact-text.ts';
-import { createResultWriter, writeEach } from '../compose/result-writer.ts';
+import { createResultWriter, listDraftSentences, writeEach } from '../compose/result-writer.ts';
 import type { contract, FactItem } from '../contract.ts';
 import { getAnnouncementRow } from '../queries/announcements.ts';
 
@@ -26,7 +26,8 @@ const toItem = (fact: Fact, snapshot: SnapshotContent): FactItem => ({
 
 export const listAnnouncementResults: Verb<typeof contract.listAnnouncementResults> = async (ctx, { id }) => {
   const row = await getAnnouncementRow(ctx.db, id);
-  return { results: writeEach(createResultWriter(await getSnapshotContent(ctx, row.snapshot_id))) };
+  const writer = createResultWriter(await getSnapshotContent(ctx, row.snapshot_id));
+  return { results: writeEach(writer), sentences: listDraftSentences(writer) };
 };
 
 export const listAnnouncementFacts: Verb<typeof contract.listAnnouncementFacts> = async (ctx, { id }) => {

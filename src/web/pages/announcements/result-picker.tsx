@@ -6,14 +6,9 @@ import {
   contract,
   type Origins,
   type ResultItem,
+  type ResultList,
 } from '../../../features/announcements/contract.ts';
-import {
-  addResult,
-  holdsResult,
-  listRuns,
-  removeOnlyResult,
-  textOf,
-} from '../../../features/announcements/rules.ts';
+import { holdsResult, listRuns, textOf, toggleResult } from '../../../features/announcements/rules.ts';
 import { AREA_WORDS, AREAS } from '../../../kernel/figures.ts';
 import { fold } from '../../../kernel/folding.ts';
 import { Dialog } from '../../components/dialog.tsx';
@@ -40,14 +35,14 @@ export function ResultPicker({ announcementId, opened, onClose, ...text }: Props
   return (
     <Dialog opened={opened} onClose={onClose} title={t('chooseResults')} size={860}>
       <Await query={query}>
-        {({ results }) => <Results results={results} origins={origins.data} onClose={onClose} {...text} />}
+        {(list) => <Results list={list} origins={origins.data} onClose={onClose} {...text} />}
       </Await>
     </Dialog>
   );
 }
 
 type ResultsProps = Pick<Props, 'content' | 'onChange' | 'onClose'> & {
-  results: readonly ResultItem[];
+  list: ResultList;
   origins: Origins | undefined;
 };
 
@@ -58,7 +53,8 @@ const quoteFinder = ({ facts, quotes }: Origins = { facts: [], quotes: [] }) => 
     [...new Set(factIds.flatMap((id) => indexes.get(id) ?? []))].flatMap((at) => quotes[at] ?? []);
 };
 
-function Results({ results, origins, content, onChange, onClose }: ResultsProps) {
+function Results({ list, origins, content, onChange, onClose }: ResultsProps) {
+  const { results } = list;
   const t = useWords(words);
   const lang = useLang();
   const [search, setSearch] = useState('');
@@ -76,10 +72,7 @@ function Results({ results, origins, content, onChange, onClose }: ResultsProps)
   const runs = listRuns(content);
   const isIn = ({ factIds }: ResultItem) => holdsResult(runs, factIds);
   const unused = results.filter((result) => !isIn(result));
-  const toggle = (result: ResultItem) =>
-    onChange(
-      isIn(result) ? removeOnlyResult(content, result.factIds, results) : addResult(content, result, results),
-    );
+  const toggle = (result: ResultItem) => onChange(toggleResult(content, result, list));
   return (
     <>
       <p className="muted">
