@@ -187,12 +187,12 @@ describe('reading what was written', () => {
         fc.constantFrom('actual', 'estimate'),
         (all, more, rest, kind) => {
           const given = bands
-            .map((band, i) => ({ id: band, band, count: all[i] ?? 0 }))
+            .map((band, i) => ({ id: band, band, count: all[i] ?? 0, kind }))
             .filter(({ count }) => count > 0);
           fc.pre(given.length > 0);
           const total = given.reduce((sum, { count }) => sum + count, more);
           const subject = 'Kết quả thực hiện Nghị quyết năm 2021';
-          const { text } = writeCounts({ total, counts: given, kind }, { subject, rest });
+          const { text } = writeCounts({ total, counts: given }, { subject, rest });
           const read = readFacts(asDocument(text)).targetCounts.map(({ count, total: of, band }) => ({
             count,
             of,

@@ -10,12 +10,12 @@ export type CountToWrite = {
   count: number;
   /** A target of the band is at exactly 80%, which "trên 80%" would overstate. */
   isFromEdge?: boolean;
+  /** 'estimate' is written "ước đạt"; a band of final results only "đạt". */
+  kind?: 'actual' | 'estimate';
 };
 export type CountsToWrite = {
   total: number;
   counts: readonly CountToWrite[];
-  /** 'estimate' is written "ước đạt"; a closed year only "đạt". */
-  kind?: 'actual' | 'estimate';
 };
 export type CountsOptions = {
   lang?: Lang;
@@ -48,7 +48,7 @@ const EN: Record<BandToWrite, string> = {
 
 const FROM_EDGE: Record<Lang, string> = { vi: 'REACHED từ 80%', en: 'at least 80% reached' };
 
-const words = ({ band, isFromEdge }: CountToWrite, lang: Lang, kind: CountsToWrite['kind']): string =>
+const words = ({ band, isFromEdge, kind }: CountToWrite, lang: Lang): string =>
   (isFromEdge ? FROM_EDGE[lang] : { vi: VI, en: EN }[lang][band]).replace(
     'REACHED',
     kind === 'actual' ? 'đạt' : 'ước đạt',
@@ -65,24 +65,23 @@ const MAY_BE_REST: ReadonlySet<BandToWrite> = new Set([
 
 const bound = (text: string, id: string): Run => ({ text, bind: { measureId: id, part: 'count' } });
 
-const one = (band: CountToWrite, { total, kind, counts }: CountsToWrite, lang: Lang): Run[] => {
-  if (lang === 'en')
-    return [bound(`${band.count} of ${total}`, band.id), plain(` ${words(band, lang, kind)}`)];
+const one = (band: CountToWrite, { total, counts }: CountsToWrite, lang: Lang): Run[] => {
+  if (lang === 'en') return [bound(`${band.count} of ${total}`, band.id), plain(` ${words(band, lang)}`)];
   // Without this word, the unscored targets would seem to be all that were missed.
   const isOther =
     band.band === 'not_scored' && counts.some((own) => own.count > 0 && MAY_BE_REST.has(own.band));
   return [
     bound(`${band.count}/${total}`, band.id),
-    plain(` chỉ tiêu ${isOther ? 'khác ' : ''}${words(band, lang, kind)}`),
+    plain(` chỉ tiêu ${isOther ? 'khác ' : ''}${words(band, lang)}`),
   ];
 };
 
-const theRest = (band: CountToWrite, kind: CountsToWrite['kind'], lang: Lang): Run[] => {
+const theRest = (band: CountToWrite, lang: Lang): Run[] => {
   const { id, count } = band;
   if (lang === 'en')
-    return [plain('and the remaining '), bound(String(count), id), plain(`: ${words(band, lang, kind)}`)];
+    return [plain('and the remaining '), bound(String(count), id), plain(`: ${words(band, lang)}`)];
   const rest = count === 1 ? 'chỉ tiêu còn lại' : 'các chỉ tiêu còn lại';
-  return [bound(rest, id), plain(` ${words(band, lang, kind)}`)];
+  return [bound(rest, id), plain(` ${words(band, lang)}`)];
 };
 
 export const countsRuns = (input: CountsToWrite, options: CountsOptions = {}): Run[] => {
@@ -98,7 +97,7 @@ export const countsRuns = (input: CountsToWrite, options: CountsOptions = {}): R
     present.filter((count) => count !== rest).map((count) => one(count, input, lang)),
     ', ',
   );
-  return rest ? [...listed, plain('; '), ...theRest(rest, input.kind, lang)] : listed;
+  return rest ? [...listed, plain('; '), ...theRest(rest, lang)] : listed;
 };
 
 export const writeCounts = (input: CountsToWrite, options: CountsOptions = {}): Written => {

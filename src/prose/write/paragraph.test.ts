@@ -205,8 +205,8 @@ describe('facts with holes', () => {
 });
 
 describe('writeCounts', () => {
-  const bands = (counts: [string, number][]) =>
-    counts.map(([band, count]) => ({ id: band, band, count }) as never);
+  const bands = (counts: [string, number][], kind?: 'actual') =>
+    counts.map(([band, count]) => ({ id: band, band, count, kind }) as never);
 
   it('gives the last band as the rest where it completes the total', () => {
     const counts = bands([
@@ -225,22 +225,28 @@ describe('writeCounts', () => {
   });
 
   it('does not speak of a rest that does not complete the total', () => {
-    const counts = bands([
-      ['met_or_exceeded', 18],
-      ['not_met', 1],
-    ]);
-    expect(writeCounts({ total: 20, kind: 'actual', counts }, { subject: 'Huyện' }).text).toBe(
+    const counts = bands(
+      [
+        ['met_or_exceeded', 18],
+        ['not_met', 1],
+      ],
+      'actual',
+    );
+    expect(writeCounts({ total: 20, counts }, { subject: 'Huyện' }).text).toBe(
       'Huyện có 18/20 chỉ tiêu đạt và vượt, 1/20 chỉ tiêu không đạt.',
     );
   });
 
   it('never calls targets without data the rest, and leaves empty bands out', () => {
-    const counts = bands([
-      ['met_or_exceeded', 22],
-      ['nearly_met', 0],
-      ['no_data', 2],
-    ]);
-    expect(writeCounts({ total: 24, kind: 'actual', counts }).text).toBe(
+    const counts = bands(
+      [
+        ['met_or_exceeded', 22],
+        ['nearly_met', 0],
+        ['no_data', 2],
+      ],
+      'actual',
+    );
+    expect(writeCounts({ total: 24, counts }).text).toBe(
       '22/24 chỉ tiêu đạt và vượt, 2/24 chỉ tiêu chưa có số liệu.',
     );
   });

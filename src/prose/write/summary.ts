@@ -34,11 +34,11 @@ export const countBands = (measures: readonly RatedMeasure[], id: string): Count
   const rated = measures.filter(({ band }) => band !== undefined);
   return {
     total: rated.length,
-    kind: rated.some(({ kind }) => kind === 'estimate') ? 'estimate' : 'actual',
     counts: BANDS.map((band) => ({
       id: `${id}:${band}`,
       band,
       count: rated.filter((m) => m.band === band).length,
+      kind: rated.some((m) => m.band === band && m.kind === 'estimate') ? 'estimate' : 'actual',
     })),
   };
 };

@@ -23,19 +23,19 @@ import { quoteTarget } from './target-name.ts';
 export const countFact = (facts: ReadonlyMap<string, Fact>, part: 'count' | 'total', band: Fact['band']) =>
   facts.get(factKey({ targetId: null, part, baseline: null, band }));
 
+const hasEstimate = (rows: readonly ScorecardRow[]): boolean =>
+  measuredRows(rows).some(({ result }) => result?.kind === 'estimate' || result?.vintage === 'estimate');
+
+/** "Ước đạt" describes the targets of a count, so an estimate in another band does not mark it. */
 export const countsToWrite = ({ rows, counts }: SnapshotContent): CountsToWrite => {
   const hasEdge = rows.some(({ band, rating }) => band === 'over_80' && Number(rating?.score) === 80);
   return {
     total: rows.length,
-    kind: measuredRows(rows).some(
-      ({ result }) => result?.kind === 'estimate' || result?.vintage === 'estimate',
-    )
-      ? 'estimate'
-      : 'actual',
     counts: counts.map(({ band, count }) => ({
       id: band,
       band,
       count,
+      kind: hasEstimate(rows.filter((row) => row.band === band)) ? 'estimate' : 'actual',
       isFromEdge: hasEdge && band === 'over_80',
     })),
   };
