@@ -18,7 +18,7 @@ import { paragraph, todo } from './blocks.ts';
 import { isNewer } from './repeats.ts';
 import { resolutionName } from './resolution-name.ts';
 import { rivalReminder } from './rival-figures.ts';
-import { quoteTarget } from './target-name.ts';
+import { shortened, targetName } from './target-name.ts';
 
 export const countFact = (facts: ReadonlyMap<string, Fact>, part: 'count' | 'total', band: Fact['band']) =>
   facts.get(factKey({ targetId: null, part, baseline: null, band }));
@@ -173,9 +173,13 @@ const MOST_NAMED = 5;
 
 const hasNoData = ({ band }: ScorecardRow): boolean => band === 'no_data';
 
+/** A compound target is counted once, so its parts share one entry. */
+const quoteMissing = (row: ScorecardRow): string =>
+  `“${shortened(measuredRows([row]).filter(hasNoData).map(targetName).join('; ') || row.name.vi)}”`;
+
 /** A document often states the figure under another name, so the count and the list of missed targets may both be short. */
 const missingFigures = ({ rows, results }: SnapshotContent): Block[] => {
-  const names = measuredRows(rows.filter(hasNoData)).filter(hasNoData).map(quoteTarget);
+  const names = rows.filter(hasNoData).map(quoteMissing);
   if (!names.length || !results.length) return [];
   const listed = names.slice(0, MOST_NAMED).join(', ');
   const more = names.length > MOST_NAMED ? ` và ${names.length - MOST_NAMED} chỉ tiêu khác` : '';

@@ -57,7 +57,8 @@ export const levelName = (target: Target): Words => {
   const { vi, en } = target.name;
   const added = isPlannedAsMore(target) && target.indicator?.unit !== '%' ? nameAddition(vi) : null;
   if (added) return { vi: added, en: `${en} (added in the year)` };
-  const isCount = COUNTED.exec(vi)?.[0].toLowerCase() === target.indicator?.unit;
+  const counted = COUNTED.exec(vi)?.[0].toLowerCase();
+  const isCount = counted !== undefined && counted === target.indicator?.unit;
   if (isCount) return { vi: `Số ${lowerFirst(vi)}`, en: en === vi ? `Số ${lowerFirst(en)}` : en };
   return { vi: quantityName(vi), en: en === vi ? quantityName(en) : en };
 };
