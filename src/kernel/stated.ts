@@ -86,7 +86,11 @@ export const YearResult = StatedValue.extend({
   /** Each taken from the newest document that states it. */
   relations: z.array(MeasureRelation.extend({ source: SourceRef })),
   /** The figure that documents state for the same period of the year before. */
-  previous: StatedValue.extend({ period: PeriodCode, source: SourceRef }).nullable(),
+  previous: StatedValue.extend({
+    period: PeriodCode,
+    source: SourceRef,
+    isEstimate: z.literal(true).optional(),
+  }).nullable(),
   /** How many documents state the subject for any part of the year; used as a measure of importance. */
   mentions: z.number().int(),
   /** Set where only a document states it whose other amounts are far from those of the body. */

@@ -1,7 +1,8 @@
 // A draft says "ước" of exactly those figures that are estimates.
 import { expect, it } from 'vitest';
+import { plainText } from '../../src/features/announcements/rules.ts';
 import { openSharedApp } from '../harness/index.ts';
-import { draftOf } from '../harness/read-documents.ts';
+import { acceptAll, adoptTargets, composeDraft, draftOf } from '../harness/read-documents.ts';
 
 const { newWorld } = await openSharedApp();
 
@@ -20,3 +21,16 @@ it.each([
     ),
   ).toContain(counts),
 );
+
+it.each([
+  ['ước đạt', /(?:cùng kỳ|năm 2023|năm trước) ước 34\.000 tấn/],
+  ['đạt', /(?:cùng kỳ|năm 2023 là|năm trước) 34\.000 tấn/],
+])('states the figure of last year as its report did: %s', async (verb, words) => {
+  const world = await newWorld();
+  await adoptTargets(world, ['Thu ngân sách đạt 400 tỷ đồng']);
+  const report = (year: number, figure: string) =>
+    `Số: 71/BC-UBND\nNgày 20 tháng 12 năm ${year}\nBÁO CÁO\nKết quả năm ${year}\n\nSản lượng thủy sản ${figure} tấn.`;
+  await acceptAll(world, report(2023, `${verb} 34.000`), false, 2023);
+  await acceptAll(world, report(2024, 'đạt 39.500'));
+  expect(plainText((await composeDraft(world)).content)).toMatch(words);
+});

@@ -308,6 +308,7 @@ export const chooseYearResults = (
             unit: last.unit,
             period: before,
             source: last.source,
+            ...(last.kind === 'estimate' && { isEstimate: true as const }),
           }
         : null,
       mentions: new Set(

@@ -4,6 +4,8 @@ import type { Measure, Relation } from '../facts.ts';
 
 export type RelationToWrite = Omit<Relation, 'span'> & {
   basisEn?: string;
+  /** Of the figure of the year before: only its estimate is known. */
+  isEstimate?: boolean;
   /** The measure this number is the value of, where it is one of its own: a plan, a baseline. */
   measureId?: string;
 };

@@ -150,7 +150,8 @@ export const previousRelation = (result: YearResult): RelationToWrite[] => {
   const isAlwaysFull = result.value === '100' && previous?.value === '100';
   if (!previous?.value || isOfOtherSize(result) || isAlwaysFull) return [];
   const unit = officialUnit(previous.unit) ?? undefined;
-  return [{ type: 'prior_value', value: previous.value, unit, measureId: previousId(subjectId) }];
+  const { value, isEstimate } = previous;
+  return [{ type: 'prior_value', value, unit, isEstimate, measureId: previousId(subjectId) }];
 };
 
 export const withoutPrevious = (measure: MeasureToWrite): MeasureToWrite => ({

@@ -94,7 +94,11 @@ export const englishRelation = (place: RelationPlace): Run[] => {
     case 'pct_of_other':
       return share(relation.basis ?? 'another base');
     case 'prior_value':
-      return [plain('against '), ...figureRuns(place, { ...relation, unit }), plain(` in ${before(place)}`)];
+      return [
+        plain(relation.isEstimate ? 'against an estimated ' : 'against '),
+        ...figureRuns(place, { ...relation, unit }),
+        plain(` in ${before(place)}`),
+      ];
     case 'other_value':
       return [
         plain('against '),

@@ -85,13 +85,11 @@ const priorValue = (place: RelationPlace): Run[] => {
   // A value that a document puts beside a change can also be the level that it started from.
   const isFall = figure.unit === '%' && signOf(figure) === 'fall' && measure.change !== 'by';
   const shape = isFall ? 'growth' : relation.measureId !== undefined && headlineOf(measure).shape;
+  const time = before(place) + (relation.isEstimate ? ' ước' : '');
   if (shape !== 'by' && shape !== 'growth')
-    return [
-      plain(`${before(place)}${/\d$/.test(before(place)) ? ' là' : ''} `),
-      ...figureRuns(place, figure),
-    ];
+    return [plain(`${time}${/\d$/.test(time) ? ' là' : ''} `), ...figureRuns(place, figure)];
   const fell = (shape === 'by') !== (signOf(figure) === 'fall');
-  return [plain(`${before(place)} ${fell ? 'giảm' : 'tăng'} `), ...figureRuns(place, magnitude(figure))];
+  return [plain(`${time} ${fell ? 'giảm' : 'tăng'} `), ...figureRuns(place, magnitude(figure))];
 };
 
 /** "vượt 3,2% kế hoạch", "thấp hơn 3,2% so với kế hoạch"; where less is better, more is only "cao hơn". */
