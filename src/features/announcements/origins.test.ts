@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { openSharedApp } from '../../../test/harness/index.ts';
-import { must, readIn } from '../../../test/harness/read-documents.ts';
+import { acceptAll, adoptTargets, composeDraft, must, readIn } from '../../../test/harness/read-documents.ts';
 import { contract as resolutions } from '../resolutions/contract.ts';
 import { contract } from './contract.ts';
 import { listRuns, plainText } from './rules.ts';
@@ -48,6 +48,24 @@ it('gives every number of the text its origin, with the passage of its document'
     passage: { before: 'Kinh tế phục hồi. ', marked: 'Thu ngân sách nhà nước đạt 396 tỷ đồng', after: '.' },
   });
   expect(origins.find((one) => one?.part === 'count')?.quote).toBeNull();
+});
+
+it('leads from a computed growth to the figures of both years', async () => {
+  const own = await newWorld();
+  await adoptTargets(own, ['Kim ngạch xuất khẩu đạt 70 triệu USD']);
+  const report = (year: number, value: string) =>
+    `Số: 9/BC-UBND\nNgày 20 tháng 12 năm ${year}\nBÁO CÁO\nKết quả năm ${year}\n\nKim ngạch xuất khẩu đạt ${value} triệu USD.`;
+  await acceptAll(own, report(2023, '64,3'), false, 2023);
+  await acceptAll(own, report(2024, '72,5'));
+  const { id, content } = await composeDraft(own);
+  const { facts, quotes } = must(await own.call('nga', contract.listAnnouncementOrigins, { id }));
+  const originOf = (number: string) =>
+    facts.find((fact) => fact.id === listRuns(content).find(({ text }) => text === number)?.factId);
+  const growth = originOf('12,75%');
+  expect(quotes[growth?.quote ?? -1]?.passage?.marked).toContain('72,5');
+  expect(growth?.label.vi).toContain('Plenum tính từ kết quả này và 64,3 triệu USD của năm 2023');
+  expect(quotes[growth?.baseQuote ?? -1]?.passage?.marked).toContain('64,3');
+  expect(originOf('72,5 triệu USD')?.baseQuote).toBeNull();
 });
 
 it('hides the origins from reporters and other bodies', async () => {

@@ -133,6 +133,8 @@ export const Origins = z.object({
       isComputed: z.boolean(),
       /** The index in `quotes`; null for a number without a document. */
       quote: z.number().int().nullable(),
+      /** Of a change that Plenum computed: the index in `quotes` of the figure of the year before. */
+      baseQuote: z.number().int().nullable(),
     }),
   ),
 });

@@ -1,11 +1,14 @@
 // Where each number of an announcement comes from, so that the editor can check the text against its documents.
 import type { SourceRef } from '../../../kernel/figures.ts';
+import { periodName } from '../../../kernel/period.ts';
+import type { Words } from '../../../kernel/problem.ts';
 import { getSnapshotContent } from '../../assessments/index.ts';
 import { openPassages, readerOf } from '../../documents/index.ts';
 import type { Verb } from '../../slice.ts';
-import { factLabel } from '../compose/fact-text.ts';
+import { factLabel, figureText } from '../compose/fact-text.ts';
 import type { contract, Origins } from '../contract.ts';
 import { contentOf, getAnnouncementRow } from '../queries/announcements.ts';
+import { type ChangeBase, listChangeBases } from '../queries/change-bases.ts';
 import { loadFacts } from '../queries/read-announcement.ts';
 import { listFactIds } from '../rules.ts';
 
@@ -13,14 +16,37 @@ import { listFactIds } from '../rules.ts';
 const placeKey = ({ documentId, start, end, text }: SourceRef): string =>
   `${documentId} ${start} ${end} ${text}`;
 
+const withBase = (label: Words, base: ChangeBase | undefined): Words => {
+  if (!base) return label;
+  const { value, unit, period, isEstimate } = base;
+  const [vi, en] = [figureText(value, unit, 'vi'), figureText(value, unit, 'en')];
+  return {
+    vi: `${label.vi}; Plenum tính từ kết quả này và ${isEstimate ? 'số ước ' : ''}${vi} của ${periodName(period)}`,
+    en: `${label.en}; Plenum computed it from this result and ${isEstimate ? 'an estimated ' : ''}${en} in ${periodName(period, 'en')}`,
+  };
+};
+
 export const listAnnouncementOrigins: Verb<typeof contract.listAnnouncementOrigins> = async (ctx, { id }) => {
   const row = await getAnnouncementRow(ctx.db, id);
-  const { facts: frozen } = await getSnapshotContent(ctx, row.snapshot_id);
+  const own = await getSnapshotContent(ctx, row.snapshot_id);
   // Next year's targets and numbers that were updated belong to other snapshots.
-  const inText = [...(await loadFacts(ctx, listFactIds(contentOf(row)))).values()].map(({ fact }) => fact);
-  const facts = [...new Map([...frozen, ...inText].map((fact) => [fact.id, fact])).values()];
+  const inText = [...(await loadFacts(ctx, listFactIds(contentOf(row)))).values()];
+  const snapshots = [own];
+  const ofChanges = inText.filter(
+    ({ fact, snapshotId }) => fact.part === 'change' && snapshotId !== row.snapshot_id,
+  );
+  for (const id of new Set(ofChanges.map(({ snapshotId }) => snapshotId)))
+    snapshots.push(await getSnapshotContent(ctx, id));
+  const bases = await listChangeBases(ctx, snapshots);
+  const facts = [
+    ...new Map([...own.facts, ...inText.map(({ fact }) => fact)].map((fact) => [fact.id, fact])).values(),
+  ];
   const sources = [
-    ...new Map(facts.flatMap(({ source }) => (source ? [[placeKey(source), source]] : []))).values(),
+    ...new Map(
+      [...facts, ...facts.flatMap(({ id }) => bases.get(id) ?? [])].flatMap(({ source }) =>
+        source ? [[placeKey(source), source]] : [],
+      ),
+    ).values(),
   ];
   const quote = await openPassages(ctx.db, readerOf(ctx), sources);
   const quotes = sources.flatMap((source): Origins['quotes'] => {
@@ -28,16 +54,18 @@ export const listAnnouncementOrigins: Verb<typeof contract.listAnnouncementOrigi
     return quoted ? [{ source, ...quoted }] : [];
   });
   const indexes = new Map(quotes.map(({ source }, at) => [placeKey(source), at]));
+  const indexOf = (source: SourceRef | null | undefined) => (source && indexes.get(placeKey(source))) ?? null;
   return {
     quotes,
     facts: facts.map((fact) => ({
       id: fact.id,
       part: fact.part,
       name: fact.name,
-      label: factLabel(fact),
+      label: withBase(factLabel(fact), bases.get(fact.id)),
       reportedBy: fact.reportedBy,
       isComputed: fact.part === 'attainment' && fact.stated === null,
-      quote: (fact.source && indexes.get(placeKey(fact.source))) ?? null,
+      quote: indexOf(fact.source),
+      baseQuote: indexOf(bases.get(fact.id)?.source),
     })),
   };
 };
