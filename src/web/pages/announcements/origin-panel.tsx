@@ -71,6 +71,7 @@ function Origin({ announcementId, factId, text }: { announcementId: string; fact
         const fact = facts.find(({ id }) => id === factId);
         if (!fact) return <p className="muted">{t('originUnsaved')}</p>;
         const quote = fact.quote === null ? undefined : quotes[fact.quote];
+        const base = quotes[fact.baseQuote ?? -1];
         const isCount = fact.part === 'count' || fact.part === 'total';
         return (
           <>
@@ -79,6 +80,7 @@ function Origin({ announcementId, factId, text }: { announcementId: string; fact
               <span className="muted">({fact.label[lang]})</span>
             </p>
             {quote && <PassageQuote {...quote} />}
+            {base && <PassageQuote {...base} />}
             <p className="small muted">
               {isCount && t('originCounted')}
               {fact.isComputed && `${t('originComputed')} `}
