@@ -54,6 +54,8 @@ const StatedValue = z.object({
   unit: z.string().nullable(),
 });
 
+const OtherFigure = z.object({ value: DecimalString, unit: z.string(), source: SourceRef });
+
 /** What documents state about one subject for a year: the current figure, and its comparisons. */
 export const YearResult = StatedValue.extend({
   /** Equals the id of the indicator that measures the subject, if there is one. */
@@ -112,7 +114,9 @@ export const YearResult = StatedValue.extend({
   /** Set where it was estimated before the last two months of the year, which later documents report on. */
   isForecast: z.literal(true).optional(),
   /** A different figure of another document, where no date tells which of the two is newer. */
-  rival: z.object({ value: DecimalString, unit: z.string(), source: SourceRef }).optional(),
+  rival: OtherFigure.optional(),
+  /** A slightly lower figure of another document, with which some of `relations` were stated. */
+  lender: OtherFigure.optional(),
   /** The change on last year that its target states beside the amount: "5.000 tỷ đồng, [tăng 10%]". */
   plannedChange: MeasureRelation.optional(),
 });

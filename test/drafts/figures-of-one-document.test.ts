@@ -1,7 +1,8 @@
-// A growth or an amount in another currency is joined only to the figure that its own document states it with.
+// A growth or an amount in another currency belongs to the figure that its own document states it with.
 import { expect, it } from 'vitest';
+import { listTodos } from '../../src/features/announcements/rules.ts';
 import { openSharedApp } from '../harness/index.ts';
-import { draftOf } from '../harness/read-documents.ts';
+import { composeDraft, draftOf } from '../harness/read-documents.ts';
 
 const { newWorld } = await openSharedApp();
 
@@ -9,25 +10,31 @@ const BUDGET = 'Thu ngân sách đạt 400 tỷ đồng';
 const PER_HEAD = 'GRDP bình quân đầu người đạt 60 triệu đồng';
 
 /** Each report is a day newer than the one before it. */
+const toReports = (texts: readonly string[]): string[] =>
+  texts.map((text, i) => `Ngày ${20 + i} tháng 12 năm 2024\nBÁO CÁO\nKết quả năm 2024\n\n${text}`);
+
 const draft = async (target: string, ...reports: string[]): Promise<string> =>
-  draftOf(
-    await newWorld(),
-    [target],
-    reports.map((text, i) => `Ngày ${20 + i} tháng 12 năm 2024\nBÁO CÁO\nKết quả năm 2024\n\n${text}`),
-  );
+  draftOf(await newWorld(), [target], toReports(reports));
 
 it.each([
-  ['65.000', false],
-  ['64.000', true],
-  ['64.200', true],
-])('keeps the growth of 64.180 only for a rounding of it: %s', async (later, isKept) => {
-  const text = await draft(
-    BUDGET,
-    'Quy mô kinh tế đạt khoảng 64.180 tỷ đồng, tăng 9,4% so với năm 2023.',
-    `Quy mô kinh tế ước đạt ${later} tỷ đồng.`,
+  ['66.000', false, false],
+  ['65.000', true, true],
+  ['64.000', true, false],
+  ['64.200', true, false],
+])('gives %s the growth of 64.180: %s, with a reminder: %s', async (later, isKept, isReminded) => {
+  const world = await newWorld();
+  const text = await draftOf(
+    world,
+    [BUDGET],
+    toReports([
+      'Quy mô kinh tế đạt khoảng 64.180 tỷ đồng, tăng 9,4% so với năm 2023.',
+      `Quy mô kinh tế ước đạt ${later} tỷ đồng.`,
+    ]),
   );
   expect(text).toContain('Quy mô kinh tế');
   expect(text.includes('9,4%')).toBe(isKept);
+  const reminders = listTodos((await composeDraft(world)).content);
+  expect(reminders.some(({ prompt }) => prompt.includes('nêu cho 64.180 tỷ đồng'))).toBe(isReminded);
 });
 
 const CONVERTED = 'GRDP bình quân đầu người đạt 62,48 triệu đồng, tương đương 2.499 USD.';

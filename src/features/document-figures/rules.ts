@@ -44,8 +44,6 @@ export const agree = (a: Amount, b: Amount): boolean => {
   // "Trên 20.000" does not round 19.680.
   const [{ qualifier }, exact] = rough === x ? [a, y] : [b, x];
   if (qualifier !== null && exact.lt(rough) !== qualifier.startsWith('<')) return false;
-  // 64.180 can be rounded or cut off to 64.000, but not to 65.000.
-  if (rough.minus(exact).gt(lastPlaceOf(rough).div(2))) return false;
   const isRevised = rough === y && a.kind === 'actual' && b.kind === 'estimate';
   return !isRevised && off.lt(lastPlaceOf(rough)) && off.lte(x.abs().times(SAME_FIGURE));
 };
@@ -104,6 +102,30 @@ const mergeRelations = (newest: DocumentFigure, all: readonly DocumentFigure[]):
   const once = merged.filter((relation) => !merged.some((share) => restatesShare(relation, share)));
   // The quotient of two rates is no growth.
   return newest.unit === '%' ? once : once.map((relation) => indexAsGrowth(relation, agreeing));
+};
+
+/**
+ * The figure whose comparisons `newest` takes although it is above any rounding of it: 64.180 for 65.000. Offices publish
+ * such a pair, but no document states it.
+ */
+const findLender = (
+  newest: DocumentFigure,
+  all: readonly DocumentFigure[],
+  relations: YearResult['relations'],
+): YearResult['lender'] => {
+  const { value, unit } = newest;
+  if (!value || !unit) return undefined;
+  const isBelow = (one: DocumentFigure) => {
+    const amount = one.value && one.unit && convertMeasure(one.value, one.unit, unit);
+    const most = lastPlaceOf(decimal(value)).div(2);
+    const off = decimal(value).minus(amount || value);
+    return off.gt(most) && off.gt(decimal(value).abs().times(SAME_UNROUNDED));
+  };
+  const lent = relations.filter(({ type }) => type !== 'rank');
+  const lender = all.find((one) => lent.some(({ source }) => source === one.source) && isBelow(one));
+  return lender?.value && lender.unit
+    ? { value: lender.value, unit: lender.unit, source: lender.source }
+    : undefined;
 };
 
 /**
@@ -275,6 +297,8 @@ export const chooseYearResults = (
         (isOfficial || stated.some((one) => one.source.documentId === source.documentId)),
     );
     const rival = findRival(newest, ofPeriod);
+    const relations = mergeRelations(newest, [newest, ...ofPeriod.filter((one) => one !== newest)]);
+    const lender = findLender(newest, ofPeriod, relations);
     const result: YearResult = {
       subjectId,
       targetId: targetOf(subjectId),
@@ -299,7 +323,8 @@ export const chooseYearResults = (
       ...(newest.isOfficial && { isOfficial: true as const }),
       ...(isOneOrganisation(newest.issuer) && { isOfOrganisation: true as const }),
       ...(ofPeriod.every(({ source }) => isTableRow(source)) && { isOnlyInTables: true as const }),
-      relations: mergeRelations(newest, [newest, ...ofPeriod.filter((one) => one !== newest)]),
+      relations,
+      ...(lender && { lender }),
       previous: last
         ? {
             value: last.value,

@@ -1,4 +1,5 @@
-// Results for which another document has a different figure, where no date tells which is the newer one.
+// Results for which another document has a different figure, where no date tells which is the newer one, or where
+// the draft states that figure's comparisons.
 import { formatDecimal, upperFirst } from '../../../kernel/format.ts';
 import type { YearResult } from '../../../kernel/stated.ts';
 import { measuredRows } from '../../assessments/index.ts';
@@ -28,6 +29,15 @@ export const rivalReminder = (name: string, { value, unit, rival }: YearResult):
       ]
     : [];
 
+const lenderReminder = (name: string, { value, unit, lender }: YearResult): Block[] =>
+  value && unit && lender
+    ? [
+        todo(
+          `“${name}”: bài dùng ${amountText(value, unit)} với mức so sánh mà ${paperOf(lender.source)} nêu cho ${amountText(lender.value, lender.unit)}. Kiểm tra mức so sánh còn đúng không`,
+        ),
+      ]
+    : [];
+
 /** A target whose figure was typed or computed does not rest on either document. */
 export const rivalFigures = ({ snapshot, results }: ResultWriter, area: Position['area']): Block[] => {
   const bySubject = new Map(snapshot.results.map((result) => [result.subjectId, result]));
@@ -36,6 +46,7 @@ export const rivalFigures = ({ snapshot, results }: ResultWriter, area: Position
     const result = isComposed && position.area === area ? bySubject.get(subjectId) : undefined;
     const row = rows.get(key);
     if (!result || (row && !isSameWords(row.result?.source, result.source))) return [];
-    return rivalReminder(row?.name.vi ?? upperFirst(measure.indicator), result);
+    const name = row?.name.vi ?? upperFirst(measure.indicator);
+    return [...rivalReminder(name, result), ...lenderReminder(name, result)];
   });
 };
