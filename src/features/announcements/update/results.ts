@@ -56,17 +56,22 @@ const successorToState = ({ successors, chosen }: State, old: ResultToWrite): Re
   return next && (next.isComposed || !old.isComposed || chosen.has(old)) ? [next] : [];
 };
 
-const withNewNumbers = ({ facts, successors, after }: State, sentence: readonly Run[]): Run[] =>
-  sentence.map((run) => {
+const withNewNumbers = ({ facts, successors, after, resultsIn }: State, sentence: readonly Run[]): Run[] => {
+  const results = resultsIn(sentence).flatMap((old) => successors.ofResult.get(old) ?? []);
+  const printed = writeTogether(after, results).filter(({ factId }) => factId);
+  return sentence.map((run) => {
     const fact = facts.get(run.factId ?? '');
     const next = fact && successors.ofFact(fact);
     if (!fact || !next) return run;
-    return {
-      ...run,
-      factId: next.id,
-      text: retext(run.text, fact, next, String(after.snapshot.rows.length)),
-    };
+    // A document's own growth stays where a new draft prefers it to the one that the scorecard now computes.
+    const stated = printed.some(({ factId }) => factId === next.id)
+      ? undefined
+      : printed.find(({ text }) => text === run.text);
+    if (stated) return { ...run, factId: stated.factId };
+    const text = retext(run.text, fact, next, String(after.snapshot.rows.length));
+    return { ...run, factId: next.id, text };
   });
+};
 
 /** With the new results that share a sentence with these, such as the parts of a whole. */
 const takeRelated = ({ after, unplaced }: State, results: readonly ResultToWrite[]): ResultToWrite[] => {

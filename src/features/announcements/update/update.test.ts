@@ -327,3 +327,15 @@ describe('an amount that a document gives in đồng', () => {
     expect(hindrances.filter(({ code }) => code !== 'todo')).toEqual([]);
   });
 });
+
+it.each([false, true])(
+  'keeps a stated growth when the figure of the year before arrives; reworded: %s',
+  async (isReworded) => {
+    const { report, reword, update } = await startDraft(
+      'Thu ngân sách nhà nước ước đạt hơn 5.500 tỷ đồng, tăng 14,5% so với cùng kỳ.',
+    );
+    if (isReworded) await reword('Thu ngân sách nhà nước', 'Số thu của tỉnh');
+    await report(`${FOREST}\nNăm 2023, thu ngân sách nhà nước đạt 4.822,6 tỷ đồng.`);
+    expect((await update()).text).toContain('tăng 14,5%');
+  },
+);
