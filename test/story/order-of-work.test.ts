@@ -197,3 +197,15 @@ it('names a target as its resolution does, where earlier reports gave its indica
     },
   ]);
 });
+
+it('falls back to a running total when the estimate that completed it is withdrawn', async () => {
+  const office = await openOffice();
+  await office.adopt('Thu ngân sách nhà nước 10.000 tỷ đồng');
+  await office.report(5, 'Thu ngân sách nhà nước cả năm ước đạt 10.500 tỷ đồng.');
+  await office.report(28, 'Tính đến ngày 15/12/2024, thu ngân sách nhà nước đạt 10.200 tỷ đồng.');
+  expect(await office.results()).toEqual(['10500']);
+  await office.withdraw('10500');
+  expect(await office.results()).toEqual(['10200']);
+  await office.restore('10500');
+  expect(await office.results()).toEqual(['10500']);
+});

@@ -2,7 +2,9 @@ import type { Context } from '../../../../store/context.ts';
 import { type DocumentFigure, isAtPlaceOf, listFigures } from '../../../document-figures/index.ts';
 import { SEES_ALL } from '../../../documents/index.ts';
 import { listBestValues, selectValues, type Value } from '../../../indicators/index.ts';
-import { listSides, makeSideSuggester, sideValues } from '../commit/side-values.ts';
+import { chooseValues } from '../commit/precedence.ts';
+import { isOwnResult, listSides, makeSideSuggester, sideValues } from '../commit/side-values.ts';
+import { isLinked } from '../commit/subjects.ts';
 import { storeValues } from '../commit/values.ts';
 import { openSavedDocument } from './saved-document.ts';
 
@@ -17,7 +19,7 @@ const listFormerFigures = async ({ db }: Context, indicatorIds: string[], period
   );
 };
 
-/** Where taking back `values` left no figure, uses a side figure of the newest other document about the same subjects. */
+/** Where taking back `values` left no figure, uses the newest other document: its figure of another kind, or a side figure. */
 export const refillValues = async (
   ctx: Context,
   values: readonly Value[],
@@ -40,7 +42,11 @@ export const refillValues = async (
     if (empty.size === 0) return;
     const { measures, ...saving } = await openSavedDocument(ctx, documentId);
     const sides = listSides(measures).filter(({ side }) => ids.has(side.id));
-    const found = await sideValues(ctx, { measures, sides }, await makeSideSuggester(ctx, sides), saving);
+    const results = measures.filter((one) => ids.has(one.fact.id) && isOwnResult(one)).filter(isLinked);
+    const found = [
+      ...(await chooseValues(ctx, results, saving)).values,
+      ...(await sideValues(ctx, { measures, sides }, await makeSideSuggester(ctx, sides), saving)),
+    ];
     const wanted = found.filter((one) => empty.delete([one.indicator.id, one.unitId, one.period].join()));
     await storeValues(ctx, wanted, saving.vintage);
   }
