@@ -1,8 +1,11 @@
 // A growth or an amount in another currency belongs to the figure that its own document states it with.
 import { expect, it } from 'vitest';
-import { listTodos } from '../../src/features/announcements/rules.ts';
+import { contract as announcements } from '../../src/features/announcements/contract.ts';
+import { listTodos, plainText } from '../../src/features/announcements/rules.ts';
+import { contract as documentFigures } from '../../src/features/document-figures/contract.ts';
+import { contract as readings } from '../../src/features/readings/contract.ts';
 import { openSharedApp } from '../harness/index.ts';
-import { composeDraft, draftOf } from '../harness/read-documents.ts';
+import { composeDraft, draftOf, must } from '../harness/read-documents.ts';
 
 const { newWorld } = await openSharedApp();
 
@@ -59,4 +62,16 @@ it.each([PER_HEAD, BUDGET])('does not equate amounts that no document equates (%
   );
   expect(text).toContain('61,73 triệu đồng');
   expect(text).toMatch(/GRDP bình quân đầu người đạt 2\.499 USD/);
+});
+
+it('does not keep the share of the plan that was stated with a hedged figure before its correction', async () => {
+  const world = await newWorld();
+  const reports = toReports(['Thu ngân sách nhà nước đạt trên 12.000 tỷ đồng, vượt 20% kế hoạch.']);
+  expect(await draftOf(world, ['Thu ngân sách nhà nước 10.000 tỷ đồng'], reports)).toContain('kế hoạch');
+  const { figures } = must(await world.call('nga', documentFigures.listDocumentFigures, { year: 2024 }));
+  const id = figures.find(({ value }) => value === '12000')?.id ?? '';
+  must(await world.call('nga', readings.correctDocumentFigure, { id, value: '10200' }));
+  const { content } = must(await world.call('nga', announcements.composeAnnouncement, { period: '2024' }));
+  expect(plainText(content)).toMatch(/10\.200 tỷ đồng.*102%/);
+  expect(plainText(content)).not.toContain('vượt 20%');
 });

@@ -2,6 +2,7 @@
 import { decimal } from '../../../kernel/decimal.ts';
 import { formatDecimal } from '../../../kernel/format.ts';
 import { convertMeasure } from '../../../kernel/measure.ts';
+import { lastPlaceOf } from '../../../kernel/rounding.ts';
 import type { YearResult } from '../../../kernel/stated.ts';
 import type { RelationToWrite } from '../../../prose/write/index.ts';
 import type { ScorecardRow } from '../../assessments/index.ts';
@@ -100,10 +101,24 @@ export const ownShareOfPlan = (relations: readonly Relation[]): string | null =>
 export const statedShareOfPlan = (row: ScorecardRow, result: YearResult | undefined): string | null =>
   ownShareOfPlan(comparisonsOf(row, result));
 
+const LEAST_HEDGED = 0.05;
+
+/** A hedge hides less than the last digit of its figure. A share further off is of another value, such as a corrected one. */
+const isWithinHedge = ({ baselines }: ScorecardRow, { value }: YearResult, share: string | null): boolean => {
+  const scores = baselines.flatMap(({ attainment }) => attainment.score ?? []);
+  if (!value || share === null || scores.length === 0) return true;
+  const most = Math.max(LEAST_HEDGED, Number(lastPlaceOf(decimal(value))) / Math.abs(Number(value)));
+  return scores.some((score) => Math.abs(Number(share) / Number(score) - 1) <= most);
+};
+
 /** "Trên 3 tỷ USD, đạt 171% kế hoạch": the document computed its share from the exact figure, which we do not have. */
 export const statesBetterShare = (row: ScorecardRow, result: YearResult | undefined): boolean =>
-  (result?.qualifier ?? result?.approx) != null &&
-  comparisonsOf(row, result).some((one) => isOfOwnPlan(one) && !isPrintedScore(row, shareOf(one)));
+  result !== undefined &&
+  (result.qualifier ?? result.approx) !== null &&
+  comparisonsOf(row, result)
+    .filter(isOfOwnPlan)
+    .map(shareOf)
+    .some((share) => !isPrintedScore(row, share) && isWithinHedge(row, result, share));
 
 export const HEDGED = /(?<!cao |thấp |nhiều |ít )(gần|khoảng|xấp xỉ|trên|hơn) (\d+(?:[.,]\d+)*)/gu;
 
