@@ -7,6 +7,7 @@ import {
   useQuery,
   useQueryClient,
 } from '@tanstack/react-query';
+import { useCallback } from 'react';
 import type { Endpoint, ResponseOf } from '../kernel/endpoint.ts';
 import { call, type WebInput } from './client.ts';
 import { useLang } from './i18n.ts';
@@ -36,6 +37,17 @@ export const useRead = <E extends Endpoint>(
   });
 };
 
+type Callbacks<E extends Endpoint> = {
+  onSuccess?: (response: ResponseOf<E>) => unknown;
+  onError?: (error: Error) => unknown;
+  onSettled?: () => unknown;
+};
+/** Applied to each state of a mutation, so that `isSuccess` still narrows its type. */
+type WithoutMutate<T> = T extends unknown ? Omit<T, 'mutate'> : never;
+type Write<E extends Endpoint> = WithoutMutate<UseMutationResult<ResponseOf<E>, Error, Edit<E>>> & {
+  mutate: (input: Edit<E>, callbacks?: Callbacks<E>) => void;
+};
+
 type Edit<E extends Endpoint> = WebInput<E> & { before?: Partial<WebInput<E>> };
 
 /**
@@ -46,9 +58,9 @@ type Edit<E extends Endpoint> = WebInput<E> & { before?: Partial<WebInput<E>> };
 export const useWrite = <E extends Endpoint>(
   endpoint: E,
   options: { refreshes?: string[]; opened?: Partial<WebInput<E>> | undefined } = {},
-): UseMutationResult<ResponseOf<E>, Error, Edit<E>> => {
+): Write<E> => {
   const queries = useQueryClient();
-  return useMutation<ResponseOf<E>, Error, Edit<E>>({
+  const mutation = useMutation<ResponseOf<E>, Error, Edit<E>>({
     mutationFn: (input) => call(endpoint, options.opened ? { before: options.opened, ...input } : input),
     onSuccess: () =>
       queries.invalidateQueries({
@@ -56,4 +68,21 @@ export const useWrite = <E extends Endpoint>(
           !options.refreshes || options.refreshes.some((path) => String(queryKey[0]).startsWith(path)),
       }),
   });
+  const { mutateAsync } = mutation;
+  // The library drops the callbacks of a component that is gone, and the refresh removes the row of a deleted record.
+  // Here only leaving the page drops them.
+  const mutate = useCallback(
+    (input: Edit<E>, { onSuccess, onError, onSettled }: Callbacks<E> = {}) => {
+      const page = location.pathname;
+      const isOpen = () => location.pathname === page;
+      void mutateAsync(input)
+        .then(
+          (response) => isOpen() && onSuccess?.(response),
+          (error: Error) => onError?.(error),
+        )
+        .finally(() => isOpen() && onSettled?.());
+    },
+    [mutateAsync],
+  );
+  return { ...mutation, mutate };
 };
