@@ -82,3 +82,6 @@ it('keeps both ends of a reduction by a range', () => {
   };
   expect(inputOfEntry(entryOf(reduction), reduction, '2021').baselines).toMatchObject([level]);
 });
+
+it('leaves the method to the server when the requirement changes', () =>
+  expect(inputOfEntry({ ...entryOf(target), operator: 'lte' }, target, '2021').method).toBeNull());

@@ -77,10 +77,12 @@ export const isRanged = (operator: Operator, { hasBounds = false }: BaselineEntr
 
 /** What the form does not show (period, area, method, unit, parts, sources, labels) is kept from the target. */
 export const inputOfEntry = (entry: TargetEntry, target: Target | null, period: string) => ({
-  ...(target ? inputOfTarget(target) : { period, method: null, area: null, unitId: null, parts: [] }),
+  ...(target ? inputOfTarget(target) : { period, area: null, unitId: null, parts: [] }),
   indicatorId: entry.indicatorId,
   title: entry.title || null,
   operator: entry.operator,
+  // The method follows the requirement when that changes.
+  ...(entry.operator !== target?.operator && { method: null }),
   ownerUnitId: entry.ownerUnitId,
   params: {
     base: exactOf(entry.base),
