@@ -18,7 +18,12 @@ export const Frame = z.object({
 });
 export type Frame = z.output<typeof Frame>;
 
-const FrameGroup = Frame.extend({ figures: z.array(MeasureFact.pick({ id: true, text: true })) });
+const FrameGroup = Frame.extend({
+  figures: z.array(
+    // The cells of a table have the text of their row, so they also have their name.
+    MeasureFact.pick({ id: true, text: true }).extend({ name: z.string().optional() }),
+  ),
+});
 export type FrameGroup = z.output<typeof FrameGroup>;
 
 /** Absent fields are kept. */

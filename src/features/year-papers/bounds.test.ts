@@ -40,3 +40,13 @@ it('gives a plan the bound that the resolution states, before and after saving',
   expect((await list()).resolution?.status).toBe('adopted');
   expect(await listPlans()).toEqual(expected);
 });
+
+it('marks the targets for which less is better, also where only the name says so', async () => {
+  const world = await newWorld();
+  await startReading(
+    world,
+    'NGHỊ QUYẾT\nCác chỉ tiêu chủ yếu năm 2024\n1. Tỷ lệ hộ nghèo 3,5%.\n2. Tỷ lệ che phủ rừng 42%.',
+  );
+  const { columns } = must(await world.call('nga', contract.listYearPapers, { year: 2024 }));
+  expect(columns.map(({ isCeiling }) => isCeiling)).toEqual([true, undefined]);
+});

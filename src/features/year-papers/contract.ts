@@ -42,6 +42,8 @@ export const YearColumn = z.object({
   plans: z.array(Stated),
   /** The latest figure from all documents: for the whole year if there is one. */
   result: Stated.nullable(),
+  /** Set where a result below the plan is better. */
+  isCeiling: z.literal(true).optional(),
   band: z.enum(BANDS),
   isWaiting: z.boolean(),
 });

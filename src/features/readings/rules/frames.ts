@@ -32,6 +32,11 @@ const frameOf = (fact: Framed, state: FactState, header: Header, { root, units }
 export const isFramed = (fact: ReviewFact): fact is Framed =>
   fact.kind === 'measure' || fact.kind === 'count';
 
+export const isCell = ({ text }: Framed): boolean => /[\t|]/.test(text);
+
+/** A table by commune is about the body that its total row belongs to. */
+const isTotal = ({ place, figures }: Group): boolean => place === null && figures.every(isCell);
+
 /**
  * A table often has more figures in last year's column than in that of its own year, which has gaps. In prose, a
  * larger group of another period is rather a sign of a misread period, which the user must see.
@@ -39,7 +44,7 @@ export const isFramed = (fact: ReviewFact): fact is Framed =>
 const outweighs = (titled: Group, largest: Group): boolean =>
   titled.place === largest.place &&
   titled.figures.length * 2 >= largest.figures.length &&
-  largest.figures.filter(({ text }) => /[\t|]/.test(text)).length * 2 > largest.figures.length;
+  largest.figures.filter(isCell).length * 2 > largest.figures.length;
 
 /** The main group first and the others by size, without the figures that the review has left out. */
 export const groupByFrame = (review: Reviewed, body: Body): Group[] => {
@@ -57,7 +62,12 @@ export const groupByFrame = (review: Reviewed, body: Body): Group[] => {
   const isTitled = (group: Group) => group.period === period && group.isPlan === setsTargets;
   const groups = [...Map.groupBy(framed, keyOf).values()]
     .map((alike) => ({ ...firstOf(alike).frame, figures: alike.map(({ fact }) => fact) }))
-    .sort((a, b) => b.figures.length - a.figures.length || Number(isTitled(b)) - Number(isTitled(a)));
+    .sort(
+      (a, b) =>
+        b.figures.length - a.figures.length ||
+        Number(isTitled(b)) - Number(isTitled(a)) ||
+        Number(isTotal(b)) - Number(isTotal(a)),
+    );
   const main = groups.find((group) => isTitled(group) && outweighs(group, firstOf(groups)));
   return main ? [main, ...groups.filter((group) => group !== main)] : groups;
 };

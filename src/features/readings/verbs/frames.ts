@@ -5,7 +5,7 @@ import type { Verb } from '../../slice.ts';
 import type { contract } from '../contract.ts';
 import { getHomeUnit } from '../queries/home.ts';
 import { getStoredReading, listDecisions, readingChanged, updateExtracted } from '../queries/readings.ts';
-import { groupByFrame, headerWithFrame, isFramed, stateOf, withFrame } from '../rules.ts';
+import { groupByFrame, headerWithFrame, isCell, isFramed, stateOf, withFrame } from '../rules.ts';
 import { saveDecisions } from './decisions.ts';
 
 const loadFrames = async (ctx: Context, id: string) => {
@@ -21,7 +21,14 @@ export const listReadingFrames: Verb<typeof contract.listReadingFrames> = async 
   const { revision, groups } = await loadFrames(ctx, id);
   return {
     revision,
-    groups: groups.map((one) => ({ ...one, figures: one.figures.map(({ id, text }) => ({ id, text })) })),
+    groups: groups.map((one) => ({
+      ...one,
+      figures: one.figures.map((fact) => ({
+        id: fact.id,
+        text: fact.text,
+        ...(fact.kind === 'measure' && isCell(fact) && { name: fact.indicator }),
+      })),
+    })),
   };
 };
 

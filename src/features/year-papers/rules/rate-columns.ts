@@ -1,6 +1,6 @@
 // The result of the year from all documents: the latest figure of each target, rated against its plan.
 import { decimal } from '../../../kernel/decimal.ts';
-import { isIncomplete } from '../../../kernel/figures.ts';
+import { isIncomplete, senseOf } from '../../../kernel/figures.ts';
 import { hedgeNote, notedSide } from '../../../kernel/hedges.ts';
 import { DEFAULT_EDGES, type Edge, rateWhole } from '../../assessments/rules.ts';
 import type { YearColumn } from '../contract.ts';
@@ -51,7 +51,8 @@ export const rateColumn = (
     year,
   );
   const { id, name, unit, area, targetId, plans, row } = column;
-  const shown = { id, name, unit, area, targetId, plans, isWaiting };
+  const isCeiling = senseOf(column.operator, column.direction) === 'down' || undefined;
+  const shown = { id, name, unit, area, targetId, plans, isCeiling, isWaiting };
   const saved = savedResult(column);
   if (!newest || (saved && !newest.isWhole)) return { ...shown, result: saved, band: row?.band ?? 'no_data' };
   const { fact } = newest.figure;

@@ -75,6 +75,9 @@ function Groups({ paper, data, onDone }: Props & { onDone: () => void }) {
               key={`${revision} ${at}`}
               reading={{ id: paper.readingId, expectedRevision: revision }}
               group={group}
+              alike={groups.filter(
+                (one) => one !== group && one.period === group.period && one.isPlan === group.isPlan,
+              )}
               data={data}
               onDone={onDone}
             />

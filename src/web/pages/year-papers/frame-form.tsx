@@ -9,7 +9,7 @@ import {
 import type { YearPapers } from '../../../features/year-papers/contract.ts';
 import { parsePeriod } from '../../../kernel/period.ts';
 import { fieldProblem } from '../../api-problem.ts';
-import { SelectField, TextField } from '../../components/fields.tsx';
+import { CheckField, SelectField, TextField } from '../../components/fields.tsx';
 import { Form } from '../../components/form.tsx';
 import { PeriodField } from '../../components/period-field.tsx';
 import { toast } from '../../components/undo-toast.tsx';
@@ -20,10 +20,18 @@ import { words } from './frame-words.ts';
 
 const KINDS = ['result', 'plan'] as const;
 
-type Fields = { period: string; kind: (typeof KINDS)[number]; place: string; factIds: string[] };
+type Fields = {
+  period: string;
+  kind: (typeof KINDS)[number];
+  place: string;
+  factIds: string[];
+  withAlike: boolean;
+};
 type Props = {
   reading: { id: string; expectedRevision: number };
   group: FrameGroup;
+  /** The groups that differ only in their place, such as the rows of a table by commune. */
+  alike: readonly FrameGroup[];
   data: YearPapers;
   onDone: () => void;
 };
@@ -34,7 +42,7 @@ const changeOf = (group: FrameGroup, { period, kind, place }: Fields): FrameChan
   ...(place.trim() !== (group.place ?? '') && { place: place.trim() || null }),
 });
 
-export function FrameForm({ reading, group, data: { year, ownPlace }, onDone }: Props) {
+export function FrameForm({ reading, group, alike, data: { year, ownPlace }, onDone }: Props) {
   const t = useWords(words);
   const correct = useWrite(contract.correctReadingFrame);
   const figures = group.figures.slice(0, MOST_REFRAMED);
@@ -45,10 +53,14 @@ export function FrameForm({ reading, group, data: { year, ownPlace }, onDone }: 
       kind: group.isPlan ? 'plan' : 'result',
       place: group.place ?? '',
       factIds: figures.map(({ id }) => id),
+      withAlike: true,
     },
   });
-  const { period, factIds } = form.fields;
+  const { period, factIds: chosen, withAlike } = form.fields;
   const change = changeOf(group, form.fields);
+  const others = alike.flatMap((one) => one.figures.map(({ id }) => id));
+  const offersAlike = others.length > 0 && change.place === undefined && chosen.length === figures.length;
+  const factIds = (offersAlike && withAlike ? [...chosen, ...others] : chosen).slice(0, MOST_REFRAMED);
   // The new revision replaces this form before the request settles, so `onSaved` would not be called.
   const save = async () => {
     if (!parsePeriod(period)) throw fieldProblem('period', t('badYear'));
@@ -79,8 +91,11 @@ export function FrameForm({ reading, group, data: { year, ownPlace }, onDone }: 
         {...form.field('place')}
       />
       <FigureChoice figures={figures} {...form.field('factIds')} />
-      {figures.length < group.figures.length && (
-        <p className="muted">{t('firstOnly', { count: figures.length })}</p>
+      {offersAlike && (
+        <CheckField label={t('alike', { count: others.length })} {...form.field('withAlike')} />
+      )}
+      {factIds.length === MOST_REFRAMED && (
+        <p className="muted">{t('firstOnly', { count: MOST_REFRAMED })}</p>
       )}
     </Form>
   );
@@ -101,8 +116,8 @@ function FigureChoice({ figures, value, onChange }: ChoiceProps) {
       />
       <Checkbox.Group aria-label={t('figures')} value={value} onChange={onChange}>
         <div className="frame-figures" lang="vi">
-          {figures.map(({ id, text }) => (
-            <Checkbox key={id} value={id} label={text} />
+          {figures.map(({ id, text, name }) => (
+            <Checkbox key={id} value={id} label={name ? `${name} (${text.replaceAll('\t', ' | ')})` : text} />
           ))}
         </div>
       </Checkbox.Group>

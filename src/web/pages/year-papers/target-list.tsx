@@ -92,7 +92,7 @@ function EditLink({ data: { newResolution, resolution } }: { data: YearPapers })
 function TargetWords({ column }: { column: YearColumn }) {
   const t = useWords(words);
   const f = useFormat();
-  const { name, unit, targetId, plans, result, band, isWaiting } = column;
+  const { name, unit, targetId, plans, result, band, isCeiling, isWaiting } = column;
   const plan = plans.map((one) => figureText(one, f)).join(' · ');
   const reached =
     result && (result.isEstimate ? t('estimate', { figure: figureText(result, f) }) : figureText(result, f));
@@ -107,6 +107,7 @@ function TargetWords({ column }: { column: YearColumn }) {
       )}
       <p className="small muted">
         {plan && <span>{isYesNo(unit) ? t('yesNo') : t('plan', { figure: plan })}</span>}
+        {isCeiling && <span>{t('ceiling')}</span>}
         <span>
           {result ? `${f.period(result.period)}: ${reached}` : t(isYesNo(unit) ? 'noResult' : 'none')}
         </span>
