@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { expectAccessible } from './accessible.ts';
+import { confirm, expectUsable, press } from './actions.ts';
 import { startApp, type TestApp, WIDE } from './app.ts';
 
 let app: TestApp;
@@ -56,5 +57,52 @@ it('replaces a resolution that was adopted by mistake', async () => {
     await submit('Bỏ dự thảo');
     await page.getByRole('link', { name: 'Nghị quyết đúng' }).waitFor();
     await page.getByRole('link', { name: 'Nghị quyết nhầm' }).waitFor({ state: 'detached' });
+  });
+});
+
+it('leads from a resolution that arrives after a plan to its adoption for the year', async () => {
+  await app.withPage('vanphong', WIDE, async (page) => {
+    const targets = [
+      '- Thu ngân sách nhà nước đạt 4.200 tỷ đồng.',
+      '- Sản lượng lương thực có hạt đạt 42.000 tấn.',
+      '- Diện tích trồng rừng mới đạt 800 ha.',
+      '- Tổng đàn lợn đạt 36.000 con.',
+      '- Kim ngạch xuất khẩu đạt 900 triệu USD.',
+      '- Tỷ lệ gia đình văn hóa đạt 90%.',
+    ];
+    const upload = async (head: string, count: number) => {
+      const text = [
+        'Ngày 18 tháng 12 năm 2015',
+        head,
+        'Các chỉ tiêu chủ yếu năm 2016:',
+        ...targets.slice(0, count),
+      ];
+      const file = { name: `${count}.txt`, mimeType: 'text/plain', buffer: Buffer.from(text.join('\n')) };
+      await page.goto('/app/readings?from=year');
+      await page.locator('input[type=file]').setInputFiles(file);
+    };
+    await upload('KẾ HOẠCH\nPhát triển kinh tế - xã hội năm 2016', 5);
+    await press(page, 'Đã thông qua');
+    await press(page, /^Lưu 5 chỉ tiêu/);
+    await page.getByText('Đã lưu 5 chỉ tiêu').waitFor();
+
+    await upload('NGHỊ QUYẾT\nvề nhiệm vụ năm 2016', 6);
+    await page
+      .getByRole('region', { name: /dùng nhầm nghị quyết/ })
+      .getByText('6 chỉ tiêu')
+      .waitFor();
+    await expectUsable(page);
+    await page.getByRole('link', { name: 'Mở nghị quyết đang dùng' }).click();
+    await press(page, 'Hủy ghi nhận thông qua');
+    await page.getByLabel('Lý do').fill('Kế hoạch của UBND');
+    await confirm(page, 'Hủy ghi nhận thông qua');
+    await page.goBack();
+    await page.getByRole('link', { name: 'Mở văn bản mới' }).click();
+    await press(page, /^Lưu \d+ dữ kiện/);
+    await press(page, 'Đã thông qua');
+    await press(page, 'Lưu vào hệ thống');
+    await page.getByText('được ghi là đã thông qua').waitFor();
+    await page.goto('/app/readings/year?year=2016');
+    await page.getByText('lập 6', { exact: true }).waitFor();
   });
 });

@@ -15,6 +15,7 @@ export const records = {
       '/api/unit-scorecard',
       '/api/approvals',
       '/api/decisions',
+      '/api/year-papers',
     ],
     webhookTopic: 'resolutions',
   },

@@ -59,6 +59,8 @@ export const YearPaper = z.object({
   documentId: Id.nullable(),
   /** The targets of the year come from this document. */
   setsTargets: z.boolean(),
+  /** Of such a document: the columns whose plans it states, each once. */
+  targetColumns: z.array(z.string()).optional(),
   /** Of a document under review: the period, kind and place of its main group of figures. */
   frame: Frame.optional(),
   /** Of a partly saved document: the same for its saved figures; `frame` covers the remaining ones. */
@@ -204,6 +206,11 @@ export const PlanChoice = z.object({
 });
 export type PlanChoice = z.output<typeof PlanChoice>;
 
+const SettingPaper = YearPaper.pick({ readingId: true, title: true }).extend({
+  symbol: z.string().nullable(),
+  targets: z.number().int(),
+});
+
 export const YearPapers = z.object({
   year: z.number().int(),
   /** Years with documents under review, newest first. */
@@ -214,6 +221,8 @@ export const YearPapers = z.object({
   newResolution: z
     .object({ readingId: Id, issuedOn: Day.nullable(), counting: Counting, plans: z.array(PlanChoice) })
     .nullable(),
+  /** A document under review that would have become the resolution, and the saved one that did. */
+  rivalResolution: z.object({ current: SettingPaper, proposed: SettingPaper }).optional(),
   /** The place to which the figures belong. */
   ownPlace: z.string(),
   /** A compound target has a column for each of its parts. */

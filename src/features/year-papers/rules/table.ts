@@ -53,6 +53,7 @@ export const toLine = (
     const state = here.map(({ sort }) => sort as CellState).sort((a, b) => STRENGTH[b] - STRENGTH[a])[0];
     return state ? [{ column: id, state, figures: here.map(({ figure }) => toStated(figure)) }] : [];
   });
+  const planned = new Set(shown.flatMap(({ figure, sort }) => (sort === 'plan' && figure.subject) || []));
   const { id, title, fileName, issuedOn, status, revision, documentId, setsTargets, frame } = paper;
   return {
     readingId: id,
@@ -63,6 +64,7 @@ export const toLine = (
     revision,
     documentId,
     setsTargets,
+    ...(setsTargets && { targetColumns: [...planned] }),
     ...(frame && { frame }),
     ...(paper.savedFrame && { savedFrame: paper.savedFrame }),
     ...(paper.isWithdrawn && { isWithdrawn: true }),
@@ -87,6 +89,8 @@ export const joinParts = (lines: readonly YearPaper[]): YearPaper[] => {
     return {
       ...(open ?? firstOf(same)),
       setsTargets: same.some(({ setsTargets }) => setsTargets),
+      // A file that was read twice into one document states each target in both readings.
+      targetColumns: [...new Set(same.flatMap(({ targetColumns = [] }) => targetColumns))],
       unread: same.find(({ unread }) => unread)?.unread,
       cells: [...Map.groupBy(cells, ({ column }) => column)].map(([column, here]) => ({
         column,

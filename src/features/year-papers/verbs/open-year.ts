@@ -25,6 +25,7 @@ import {
   withRepeatedPlans,
   yearOfNewest,
 } from '../rules.ts';
+import { findRivalResolution } from './find-rival-resolution.ts';
 import { type LoadedPaper, loadPapers } from './load-papers.ts';
 
 export type OpenYear = {
@@ -111,6 +112,7 @@ export const openYear = async (
               plans: listPlanChoices(setting, held),
             }
           : null,
+      rivalResolution: await findRivalResolution(ctx, papers, { year, targetCount: overview.rows.length }),
       ownPlace: (await getRootUnit(ctx.db)).name,
       columns: rateColumns(papers, columns, { year, held, scheme }),
       targetCount: overview.rows.length + added.length,

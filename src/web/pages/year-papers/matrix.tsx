@@ -132,7 +132,7 @@ function DocumentRow({ paper, data }: { paper: YearPaper; data: YearPapers }) {
   const f = useFormat();
   const cells = new Map(paper.cells.map((cell) => [cell.column, cell]));
   const { part, full, other, waiting } = paper.counts;
-  const targets = Math.max(0, paper.counts.targets - (columns.length - data.targetCount));
+  const targets = Math.max(0, (paper.targetColumns?.length ?? 0) - (columns.length - data.targetCount));
   const contained = columns.flatMap((column) => {
     const cell = cells.get(column.id);
     return cell ? [cellText(cell, column.name, f)] : [];

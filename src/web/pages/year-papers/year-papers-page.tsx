@@ -20,7 +20,9 @@ import { focusQuestion } from './focus-question.ts';
 import { Matrix } from './matrix.tsx';
 import { OverlookedResults } from './overlooked-results.tsx';
 import { Questions } from './questions.tsx';
+import { words as resolutionWords } from './resolution-words.ts';
 import { ResultFinder } from './result-finder.tsx';
+import { RivalCard } from './rival-card.tsx';
 import { SavedNote } from './saved-note.tsx';
 import { TargetList } from './target-list.tsx';
 import { words } from './words.ts';
@@ -40,6 +42,7 @@ export function YearPapersPage() {
 
 function Year({ data }: { data: YearPapers }) {
   const t = useWords(words);
+  const resolutionWord = useWords(resolutionWords);
   const adoption = useAdoption(data);
   const adoptedOn = adoption?.answer?.isAdopted ? adoption.answer.day : undefined;
   const save = useWrite(contract.saveYearPapers);
@@ -58,7 +61,9 @@ function Year({ data }: { data: YearPapers }) {
       ? t('titleSaved', { count, year })
       : open > 0
         ? t('titleAsks', { count, year, questions: t('questionCount', { count: open }) })
-        : t('titleReady', { count, year });
+        : data.rivalResolution
+          ? resolutionWord('title', { year })
+          : t('titleReady', { count, year });
   const saveAll = () =>
     save.mutate(
       {
@@ -118,7 +123,8 @@ function Year({ data }: { data: YearPapers }) {
         <UploadList />
         <ErrorBox error={save.error} />
         {save.data && <SavedNote saved={save.data} year={year} />}
-        {data.resolution?.status === 'draft' && !adoption && (
+        <RivalCard data={data} />
+        {data.resolution?.status === 'draft' && !adoption && !data.rivalResolution && (
           <DraftNote id={data.resolution.id} year={year} />
         )}
         <AdjustmentsCard year={year} adjustments={data.adjustments} />

@@ -1,0 +1,35 @@
+import { defineWords } from '../../i18n.ts';
+
+export const words = defineWords('year-resolution', {
+  vi: {
+    title: 'Năm {{year}}: kiểm tra nghị quyết trước khi lưu',
+    rival: 'Có thể năm {{year}} đang dùng nhầm nghị quyết',
+    current: 'Đang dùng',
+    proposed: 'Chưa lưu',
+    targets: '{{count}} chỉ tiêu',
+    ifSaved:
+      'Nếu lưu ở trang này, chỉ tiêu của năm không đổi: văn bản mới chỉ được lưu làm số liệu khác. Để dùng nó làm nghị quyết của năm:',
+    toCurrent: 'Mở nghị quyết đang dùng',
+    withdraw:
+      'và bấm “Hủy ghi nhận thông qua”; không cần bỏ dự thảo. Nếu hội nghị đã chốt số liệu hoặc thông báo đã công bố thì không hủy được; khi đó hãy lập bản sửa đổi.',
+    toProposed: 'Mở văn bản mới',
+    adopt: 'và lưu ở đó, chọn “Lập nghị quyết từ văn bản này” và “Đã thông qua”.',
+    compose: 'Soạn lại thông báo, nếu có: dự thảo đã soạn vẫn theo chỉ tiêu cũ.',
+  },
+  en: {
+    title: '{{year}}: check the resolution before saving',
+    rival: '{{year}} may be using the wrong resolution',
+    current: 'In use',
+    proposed: 'Not saved',
+    targets: '{{count}} targets',
+    targets_one: '{{count}} target',
+    ifSaved:
+      'Saving on this page keeps the targets of the year, and stores the new document as other figures. To make it the resolution of the year:',
+    toCurrent: 'Open the resolution in use',
+    withdraw:
+      'and withdraw its adoption; the draft need not be deleted. This is refused once a conference has frozen its figures or an announcement is published; make an amendment then.',
+    toProposed: 'Open the new document',
+    adopt: 'and save it there, with “Create a resolution from this document” and as adopted.',
+    compose: 'Compose the announcement again, if there is one: an existing draft keeps the old targets.',
+  },
+});
