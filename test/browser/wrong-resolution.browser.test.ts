@@ -104,5 +104,14 @@ it('leads from a resolution that arrives after a plan to its adoption for the ye
     await page.getByText('được ghi là đã thông qua').waitFor();
     await page.goto('/app/readings/year?year=2016');
     await page.getByText('lập 6', { exact: true }).waitFor();
+
+    const edit = page.getByRole('link', { name: 'Sửa chỉ tiêu' });
+    await edit.click();
+    await press(page, 'Lập bản sửa đổi');
+    await page.getByRole('button', { name: 'Bỏ dự thảo' }).waitFor();
+    const { pathname } = new URL(page.url());
+    await page.goto('/app/readings/year?year=2016');
+    for (const link of [page.getByRole('link', { name: 'Mở bản sửa đổi' }), edit])
+      expect(await link.getAttribute('href')).toContain(pathname);
   });
 });

@@ -217,6 +217,8 @@ export const YearPapers = z.object({
   years: z.array(z.object({ year: z.number().int(), drafts: z.number().int() })),
   /** The current resolution of the year, if one is saved. */
   resolution: z.object({ id: Id, title: z.string(), status: z.enum(['draft', 'adopted']) }).nullable(),
+  /** An amendment of the adopted resolution that is not adopted yet, and so does not count. */
+  draftAmendmentId: Id.optional(),
   /** The document under review that will become the year's resolution. */
   newResolution: z
     .object({ readingId: Id, issuedOn: Day.nullable(), counting: Counting, plans: z.array(PlanChoice) })

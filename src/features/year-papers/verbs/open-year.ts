@@ -3,6 +3,7 @@ import type { InputOf } from '../../../kernel/endpoint.ts';
 import type { Context } from '../../../store/context.ts';
 import { getOverview, measuredRows, type Scheme } from '../../assessments/index.ts';
 import { getRootUnit } from '../../indicators/index.ts';
+import { selectResolutions } from '../../resolutions/index.ts';
 import type { contract, YearPapers } from '../contract.ts';
 import { listPaperHeads, type PaperHead } from '../queries.ts';
 import {
@@ -63,6 +64,10 @@ const sortPapers = (papers: readonly LoadedPaper[], year: number): LoadedPaper[]
     })),
   );
 
+/** An adopted amendment would be the year's resolution itself. */
+const findDraftAmendmentId = async ({ db }: Context, id: string): Promise<string | undefined> =>
+  (await selectResolutions(db)).find(({ amendsId }) => amendsId === id)?.id;
+
 export const openYear = async (
   ctx: Context,
   { year: requested, readSince = '', readingId }: InputOf<typeof contract.listYearPapers>,
@@ -103,6 +108,8 @@ export const openYear = async (
       year,
       years: yearsOf(heads),
       resolution: resolution && { id: resolution.id, title: resolution.title, status: resolution.status },
+      draftAmendmentId:
+        resolution?.status === 'adopted' ? await findDraftAmendmentId(ctx, resolution.id) : undefined,
       newResolution:
         setting && !resolution
           ? {

@@ -15,6 +15,9 @@ export const words = defineWords('year-resolution', {
     toProposed: 'Mở văn bản mới',
     adopt: 'và lưu ở đó, chọn “Lập nghị quyết từ văn bản này” và “Đã thông qua”.',
     compose: 'Soạn lại thông báo, nếu có: dự thảo đã soạn vẫn theo chỉ tiêu cũ.',
+    amendment:
+      'Nghị quyết năm {{year}} có bản sửa đổi đang chờ thông qua. Chỉ tiêu thêm hoặc sửa trong đó chưa được tính.',
+    toAmendment: 'Mở bản sửa đổi',
   },
   en: {
     title: '{{year}}: check the resolution before saving',
@@ -31,5 +34,8 @@ export const words = defineWords('year-resolution', {
     toProposed: 'Open the new document',
     adopt: 'and save it there, with “Create a resolution from this document” and as adopted.',
     compose: 'Compose the announcement again, if there is one: an existing draft keeps the old targets.',
+    amendment:
+      'An amendment of the resolution of {{year}} is waiting for adoption. Targets added or changed in it do not count yet.',
+    toAmendment: 'Open the amendment',
   },
 });

@@ -67,7 +67,7 @@ export function TargetList({ data, onSearch }: Props) {
 }
 
 /** Until they are saved, the targets are corrected in the document that sets them. */
-function EditLink({ data: { newResolution, resolution } }: { data: YearPapers }) {
+function EditLink({ data: { newResolution, resolution, draftAmendmentId } }: { data: YearPapers }) {
   const t = useWords(words);
   if (newResolution)
     return (
@@ -82,7 +82,7 @@ function EditLink({ data: { newResolution, resolution } }: { data: YearPapers })
     );
   return (
     resolution && (
-      <Link to="/resolutions/$id" params={{ id: resolution.id }} className="edit-targets">
+      <Link to="/resolutions/$id" params={{ id: draftAmendmentId ?? resolution.id }} className="edit-targets">
         {t('editTargets')}
       </Link>
     )

@@ -15,6 +15,7 @@ import { ComposeButton } from '../announcements/compose-button.tsx';
 import { UploadList } from '../readings/upload-list.tsx';
 import { AdjustmentsCard, DeclinedAdjustments } from './adjustments-card.tsx';
 import { useAdoption } from './adoption-card.tsx';
+import { AmendmentNote } from './amendment-note.tsx';
 import { CountingCard, useCombinedItems } from './counting-card.tsx';
 import { focusQuestion } from './focus-question.ts';
 import { Matrix } from './matrix.tsx';
@@ -127,6 +128,7 @@ function Year({ data }: { data: YearPapers }) {
         {data.resolution?.status === 'draft' && !adoption && !data.rivalResolution && (
           <DraftNote id={data.resolution.id} year={year} />
         )}
+        {data.draftAmendmentId && <AmendmentNote id={data.draftAmendmentId} year={year} />}
         <AdjustmentsCard year={year} adjustments={data.adjustments} />
         <DeclinedAdjustments year={year} adjustments={data.declinedAdjustments} />
         <OtherYears data={data} />
