@@ -4,6 +4,8 @@ import { strFromU8, unzipSync } from 'fflate';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { contract as conferences } from '../../src/features/conferences/contract.ts';
+import { contract as readings } from '../../src/features/readings/contract.ts';
+import { contract as yearPapers } from '../../src/features/year-papers/contract.ts';
 import { call, confirm, expectUsable, press } from './actions.ts';
 import { startApp, type TestApp, WIDE } from './app.ts';
 import { foundBody, PAPERS } from './empty-body.ts';
@@ -126,5 +128,64 @@ it('compares a late document with the saved result, on the page of the year and 
       .getByRole('link', { name: /Kết quả nhiệm vụ/ })
       .click();
     await page.getByText('Số liệu đã lưu từ văn bản này').waitFor();
+  });
+});
+
+it('corrects the period of a table for all its places at once, and takes back its removal', async () => {
+  await app.withPage('vanphong', WIDE, async (page) => {
+    const table = `Kết quả trồng rừng và chăn nuôi năm 2012
+Đơn vị\tDiện tích rừng trồng mới (ha)\tTổng đàn lợn (con)
+Huyện Tân Phú\t210\t8.100
+Huyện Tân Hòa\t310\t9.400
+Tổng cộng\t520\t17.500`;
+    await page.goto('/app/readings');
+    await page
+      .locator('input[type=file]')
+      .setInputFiles({ name: 'theo-huyen.txt', mimeType: 'text/plain', buffer: Buffer.from(table) });
+    await page.getByRole('link', { name: 'Để sau' }).click();
+    await press(page, /^Bỏ .*theo-huyen\.txt/);
+    await press(page, 'Hoàn tác');
+    await page.getByRole('link', { name: 'theo-huyen.txt' }).waitFor();
+
+    await page.goto('/app/readings/year?year=2012');
+    await press(page, /^Kết quả năm 2012, sửa/);
+    await page.getByRole('dialog').getByLabel('Kỳ', { exact: true }).first().click();
+    await page.getByRole('option', { name: '9 tháng năm 2012', exact: true }).click();
+    await page.getByRole('checkbox', { name: 'Tổng đàn lợn (Tổng cộng | 520 | 17.500)' }).waitFor();
+    await confirm(page, 'Sửa 6 số');
+    const id = (await call(page, yearPapers.listYearPapers, { year: 2012 })).papers[0]?.readingId ?? '';
+    const { groups } = await call(page, readings.listReadingFrames, { id });
+    expect(groups.map(({ period }) => period)).toEqual(['2012-9M', '2012-9M', '2012-9M']);
+  });
+});
+
+it('asks whether a file with a registered number is a new version, on the page and in the review', async () => {
+  await app.withPage('vanphong', WIDE, async (page) => {
+    const drop = async (name: string, pigs: string) => {
+      const text = `Số: 305/BC-UBND\nNgày 05 tháng 12 năm 2005\nBÁO CÁO\nKết quả năm 2005\nTổng đàn lợn đạt ${pigs} con.`;
+      await page.goto('/app/readings');
+      await page
+        .locator('input[type=file]')
+        .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
+      await page.waitForURL(/readings\/.+/);
+    };
+    await drop('ban-1.txt', '37.200');
+    await page.goto('/app/readings/year?year=2005');
+    await press(page, 'Lưu 1 số');
+    await page.getByText('Năm 2005 đã lưu 1 văn bản').first().waitFor();
+    await drop('ban-2.txt', '35.200');
+    await press(page, /^Lưu/);
+    const dialog = page.getByRole('dialog');
+    await dialog.getByText('Đã có trong sổ').click();
+    await dialog.getByPlaceholder(/./).first().fill('305/BC');
+    await page.getByRole('option', { name: /305\/BC-UBND/ }).click();
+    await dialog.getByPlaceholder('Hãy chọn bản mới hay phụ lục').waitFor();
+    expect(await dialog.locator('[type=submit]').isDisabled()).toBe(true);
+    await page.goto('/app/readings/year?year=2005');
+    await page.getByRole('heading', { level: 1, name: /còn 1 câu hỏi/ }).waitFor();
+    await expectUsable(page);
+    await press(page, 'Bản mới, thay bản đã lưu');
+    await press(page, 'Lưu 1 số');
+    await page.getByRole('heading', { level: 1, name: 'Năm 2005 đã lưu 1 văn bản' }).waitFor();
   });
 });

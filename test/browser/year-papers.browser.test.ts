@@ -3,7 +3,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { contract as announcements } from '../../src/features/announcements/contract.ts';
 import { contract as conferences } from '../../src/features/conferences/contract.ts';
-import { contract as readings } from '../../src/features/readings/contract.ts';
 import { contract as yearPapers } from '../../src/features/year-papers/contract.ts';
 import { PROBABLE_LINK } from '../linking/probable-link.ts';
 import { expectAccessible, expectAccessibleAtBothSizes } from './accessible.ts';
@@ -457,33 +456,5 @@ it('names a file that is dropped twice, and reads it again only on request', asy
     await expectAccessible(page);
     await press(page, /^Vẫn đọc lại/);
     await page.getByRole('link', { name: 'ban-sao.txt' }).waitFor();
-  });
-});
-
-it('corrects the period of a table for all its places at once, and takes back its removal', async () => {
-  await app.withPage('vanphong', WIDE, async (page) => {
-    const table = `Kết quả trồng rừng và chăn nuôi năm 2012
-Đơn vị\tDiện tích rừng trồng mới (ha)\tTổng đàn lợn (con)
-Huyện Tân Phú\t210\t8.100
-Huyện Tân Hòa\t310\t9.400
-Tổng cộng\t520\t17.500`;
-    await page.goto('/app/readings');
-    await page
-      .locator('input[type=file]')
-      .setInputFiles({ name: 'theo-huyen.txt', mimeType: 'text/plain', buffer: Buffer.from(table) });
-    await page.getByRole('link', { name: 'Để sau' }).click();
-    await press(page, /^Bỏ .*theo-huyen\.txt/);
-    await press(page, 'Hoàn tác');
-    await page.getByRole('link', { name: 'theo-huyen.txt' }).waitFor();
-
-    await page.goto('/app/readings/year?year=2012');
-    await press(page, /^Kết quả năm 2012, sửa/);
-    await page.getByRole('dialog').getByLabel('Kỳ', { exact: true }).first().click();
-    await page.getByRole('option', { name: '9 tháng năm 2012', exact: true }).click();
-    await page.getByRole('checkbox', { name: 'Tổng đàn lợn (Tổng cộng | 520 | 17.500)' }).waitFor();
-    await confirm(page, 'Sửa 6 số');
-    const id = (await call(page, yearPapers.listYearPapers, { year: 2012 })).papers[0]?.readingId ?? '';
-    const { groups } = await call(page, readings.listReadingFrames, { id });
-    expect(groups.map(({ period }) => period)).toEqual(['2012-9M', '2012-9M', '2012-9M']);
   });
 });

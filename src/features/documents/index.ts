@@ -25,3 +25,4 @@ export { attachFile, keepFile } from './verbs/store-files.ts';
 export const documents = slice({ name: 'documents', contract, verbs, edits, prepare: prepareFiles });
 export { createDocument, getDocument, updateDocument } from './verbs/documents.ts';
 export { addDocumentFile } from './verbs/files.ts';
+export { findDocumentByNumber } from './verbs/find-by-number.ts';

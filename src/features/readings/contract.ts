@@ -15,7 +15,7 @@ import {
 } from '../../kernel/figures.ts';
 import { PeriodCode } from '../../kernel/period.ts';
 import { Day, Download, Id, Instant, OptionalText, Text, Upload } from '../../kernel/schemas.ts';
-import { DecidedFact, FactId, FactState, ReviewFact, ReviewFinding } from './fact-contract.ts';
+import { DecidedFact, FactId, FactState, ReviewFact, ReviewFinding, SAVED_AS } from './fact-contract.ts';
 import { frameContract } from './frame-contract.ts';
 import { savedFigureContract } from './saved-figure-contract.ts';
 import { ScannedPages, ScanProgress } from './scan-contract.ts';
@@ -32,6 +32,8 @@ export {
   MeasureFact,
   ReviewFact,
   ReviewFinding,
+  SAVED_AS,
+  type SavedAs,
   type SideForm,
   type Span,
   /** @public */
@@ -108,6 +110,9 @@ export const ReadingHeader = z.object({
   reviewedYears: z.array(z.number().int()).optional(),
 });
 
+const Replaced = z.object({ readingIds: z.array(Id), figureIds: z.array(Id) });
+export type Replaced = z.output<typeof Replaced>;
+
 export const CommitResult = z.object({
   documentId: Id,
   values: z.array(
@@ -140,6 +145,8 @@ export const CommitResult = z.object({
   superseded: z.array(z.string()).optional(),
   /** Figures that were read for December or the last quarter, and stored for the year because they have its size. */
   redated: z.array(z.string()).optional(),
+  /** Of a new version: the saved readings and the figures of the version before it. */
+  replaced: Replaced.optional(),
   errors: z.array(z.object({ factId: z.string(), message: WordsSchema })),
 });
 export type CommitResult = z.output<typeof CommitResult>;
@@ -299,6 +306,8 @@ export const contract = {
       expectedRevision: z.number().int(),
       /** An already registered document; absent: a new one is registered with these fields. */
       documentId: Id.nullish(),
+      /** With `documentId`. version: its saved figures are withdrawn. annex, or absent: they stay in use. */
+      savedAs: z.enum(SAVED_AS).nullish(),
       document: z
         .object({
           type: z.enum(DOCUMENT_TYPE_CODES),

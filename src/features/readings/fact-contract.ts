@@ -183,6 +183,10 @@ export type SideForm = z.output<typeof SideForm>;
 export const FINDING_ANSWERS = ['other_period', 'other_basis', 'one_wrong', 'left_open'] as const;
 
 /** The decision on one fact or finding. A fact created by a user is contained in `fact`. */
+/** How a file joins a registered document: as a new version that replaces its figures, or beside them. */
+export const SAVED_AS = ['version', 'annex'] as const;
+export type SavedAs = (typeof SAVED_AS)[number];
+
 export const FactState = z.object({
   status: z.enum(['open', 'accepted', 'left_out']),
   /** The fact as corrected or created by a user; replaces the extracted one. */
@@ -200,6 +204,8 @@ export const FactState = z.object({
   notChosen: z.object({ indicatorId: Id.nullable() }).nullish(),
   /** The adjusted plan that the figure states is not to be recorded in the resolution. */
   isDeclined: z.boolean().nullish(),
+  /** Under the id `registered`, which is no fact: the answer for a reading whose number is in the register. */
+  savedAs: z.enum(SAVED_AS).nullish(),
 });
 export type FactState = z.output<typeof FactState>;
 

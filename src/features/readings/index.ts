@@ -14,11 +14,18 @@ export { getHome, getHomeUnit } from './queries/home.ts';
 export { packFacts, unpackFacts } from './queries/pack-facts.ts';
 export { listPlanned } from './queries/planned.ts';
 export { getStoredReading, listDecisions } from './queries/readings.ts';
+export {
+  isCurrentFile,
+  isReplacedFigure,
+  listCurrentReadings,
+  listReplaced,
+} from './queries/replacements.ts';
 export { listSetAside } from './queries/saved-documents.ts';
 export { listTaskFacts } from './queries/task-facts.ts';
 export { readUpload } from './read-upload.ts';
 export { readForReview } from './review-thread.ts';
 export {
+  findSavedAs,
   firstSaveForm,
   GOOD_SUGGESTION,
   groupByFrame,

@@ -20,6 +20,7 @@ export * from './rules/reshape.ts';
 export * from './rules/review.ts';
 export { cutOffOf, type Dated, datedOf } from './rules/revisions.ts';
 export * from './rules/save-form.ts';
+export * from './rules/saved-as.ts';
 export * from './rules/saved-fact.ts';
 export * from './rules/selection.ts';
 export * from './rules/side-figures.ts';

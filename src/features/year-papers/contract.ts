@@ -6,7 +6,7 @@ import { endpoint } from '../../kernel/endpoint.ts';
 import { AREAS, BANDS, WordsSchema } from '../../kernel/figures.ts';
 import { PeriodCode } from '../../kernel/period.ts';
 import { Day, Id, Instant, Year } from '../../kernel/schemas.ts';
-import { FactState, Frame } from '../readings/contract.ts';
+import { FactState, Frame, SAVED_AS } from '../readings/contract.ts';
 
 /** A figure as stated in a document. */
 export const Stated = z.object({
@@ -49,6 +49,16 @@ export const YearColumn = z.object({
 });
 export type YearColumn = z.output<typeof YearColumn>;
 
+const Registered = z.object({
+  documentId: Id,
+  symbol: z.string(),
+  /** The files that its figures were read from. */
+  fileNames: z.array(z.string()),
+  /** Null: the reading waits for this answer. Absent: the document has no figures, so none is needed. */
+  savedAs: z.enum(SAVED_AS).nullish(),
+});
+export type Registered = z.output<typeof Registered>;
+
 export const YearPaper = z.object({
   readingId: Id,
   title: z.string(),
@@ -57,6 +67,8 @@ export const YearPaper = z.object({
   status: z.enum(['draft', 'saved']),
   revision: z.number().int(),
   documentId: Id.nullable(),
+  /** Of a reading under review: the registered document that has its number, and into which it is saved. */
+  registered: Registered.optional(),
   /** The targets of the year come from this document. */
   setsTargets: z.boolean(),
   /** Of such a document: the columns whose plans it states, each once. */
@@ -122,6 +134,8 @@ const QuestionFigure = Stated.extend({
   isPlan: z.boolean(),
   paper: z.string(),
   issuedOn: Day.nullable(),
+  /** Set where another document of the question has the same title and day. */
+  file: z.object({ name: z.string(), isSaved: z.boolean() }).optional(),
   /** The sentence, and the position of the figure in it. */
   quote: z.object({ text: z.string(), start: z.number().int(), end: z.number().int() }),
 });

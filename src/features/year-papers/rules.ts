@@ -16,4 +16,5 @@ export * from './rules/repeated-plans.ts';
 export * from './rules/rival-pairs.ts';
 export * from './rules/setting.ts';
 export * from './rules/table.ts';
+export * from './rules/versions.ts';
 export * from './rules/years.ts';

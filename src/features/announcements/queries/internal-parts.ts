@@ -76,7 +76,8 @@ const groupInternal = <File extends Omit<PeriodReport, 'text'>>(files: readonly 
 /** Sentences by the report on the period that they come from, and the reports that were too long to search. */
 const listCopied = async (ctx: Context, row: AnnouncementRow, facts: KnownFacts): Promise<InternalPart[]> => {
   const { period } = await getSnapshotHead(ctx.db, row.snapshot_id);
-  const { reports, skipped } = await listPeriodReports(ctx, period);
+  // A sentence can have been copied before its file was replaced.
+  const { reports, skipped } = await listPeriodReports(ctx, period, { withReplaced: true });
   const joined = (files: typeof reports) => files.map(({ text }) => text).join('\n');
   const countCopies = createCopyCounter(
     contentOf(row),

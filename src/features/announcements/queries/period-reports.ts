@@ -1,6 +1,7 @@
 // The documents that review a period for the whole body, with their texts.
 import { sql } from 'kysely';
 import type { Context } from '../../../store/context.ts';
+import { isCurrentFile, isReplacedFigure } from '../../readings/index.ts';
 
 export type PeriodReport = {
   documentId: string;
@@ -22,6 +23,7 @@ const MAX_BYTES = 2_000_000;
 export const listPeriodReports = async (
   { db }: Context,
   period: string,
+  { withReplaced = false } = {},
 ): Promise<{ reports: PeriodReport[]; skipped: Omit<PeriodReport, 'text'>[] }> => {
   const { rows } = await sql<Omit<PeriodReport, 'text'> & { text: string | null }>`
     with own as (
@@ -42,13 +44,15 @@ export const listPeriodReports = async (
       select document_id, max(results) as results from own group by 1
       having max(results) * 3 >= (
         select count(*) from document_figure f
-        where f.document_id = own.document_id and f.kind in ('actual', 'estimate')))
+        where f.document_id = own.document_id and f.kind in ('actual', 'estimate')
+          and (f.withdrawn_at is null or not ${isReplacedFigure('f')})))
     select d.id as "documentId", t.file_id as "fileId", d.symbol as number, d.title, d.issued_on as "issuedOn", d.confidentiality,
       case when sum(octet_length(t.text)) filter (where octet_length(t.text) <= ${MAX_BYTES}) over ranked <= ${MAX_BYTES}
         and octet_length(t.text) <= ${MAX_BYTES} then t.text end as text
     from reviewing r
       join document d on d.id = r.document_id
       join document_file t on t.body_id = d.body_id and t.document_id = d.id and t.removed_at is null
+        and (${sql.lit(withReplaced)} or ${isCurrentFile('t')})
     window ranked as (order by r.results desc, d.id, t.ordinal)
     order by r.results desc, d.id, t.ordinal`.execute(db);
   const reports = rows.flatMap(({ text, ...report }) => (text === null ? [] : { ...report, text }));

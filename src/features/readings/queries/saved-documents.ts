@@ -4,6 +4,7 @@ import type { FactState, MeasureFact } from '../contract.ts';
 import { isNotChosen } from '../rules.ts';
 import { unpackFacts } from './pack-facts.ts';
 import { listDecisions } from './readings.ts';
+import { listReplaced } from './replacements.ts';
 
 /** `link`: the user's choice in the review. */
 export type ReadMeasure = { fact: MeasureFact; link: FactState['link']; wasNotChosen: boolean };
@@ -17,7 +18,10 @@ export const listReadMeasures = async (db: Kysely<Database>, documentId: string)
     .where('status', '=', 'saved')
     .orderBy('id')
     .execute();
+  const replaced = new Set((await listReplaced(db, [documentId])).flatMap(({ readingIds }) => readingIds));
   const measures: ReadMeasure[] = [];
+  // The first measure at a position is used, so those of the current version come first.
+  readings.sort((a, b) => Number(replaced.has(a.id)) - Number(replaced.has(b.id)));
   for (const { id, facts } of readings) {
     const states = new Map((await listDecisions(db, id)).map(({ factId, state }) => [factId, state]));
     for (const fact of (await unpackFacts(facts)).facts) {

@@ -3,11 +3,13 @@ import type { z } from 'zod';
 import type { DocumentType } from '../../../kernel/document-types.ts';
 import type { InputOf } from '../../../kernel/endpoint.ts';
 import type { Vintage } from '../../../kernel/figures.ts';
-import type { contract, ReadingHeader } from '../contract.ts';
+import type { contract, ReadingHeader, SavedAs } from '../contract.ts';
 
 export type SaveForm = {
   isRegistered: boolean;
   documentId: string | null;
+  /** Null: not answered, or the registered document has no figures. */
+  savedAs: SavedAs | null;
   type: DocumentType;
   symbol: string;
   issuedOn: string;
@@ -38,6 +40,7 @@ export const firstSaveForm = ({ header, documentId }: Read, { targetPeriod, this
   return {
     isRegistered: documentId !== null,
     documentId,
+    savedAs: null,
     type: header.type,
     symbol: header.symbol ?? '',
     issuedOn: header.issuedOn ?? '',
@@ -65,7 +68,7 @@ export const toCommit = (
   period: form.period,
   vintage: form.vintage,
   ...(form.isRegistered
-    ? { documentId: form.documentId }
+    ? { documentId: form.documentId, ...(form.savedAs && { savedAs: form.savedAs }) }
     : {
         document: {
           type: form.type,

@@ -40,6 +40,7 @@ import { findSubjectsOfNotChosen, keepFigures } from './commit/figures.ts';
 import { learnLinks } from './commit/learn-links.ts';
 import { makeOwnerFinder } from './commit/owners.ts';
 import { chooseValues } from './commit/precedence.ts';
+import { replaceVersion } from './commit/replace-version.ts';
 import { adoptDrafted, draftResolution } from './commit/resolution.ts';
 import { listSides, sideValues } from './commit/side-values.ts';
 import {
@@ -133,6 +134,8 @@ export const commitReading: Verb<typeof contract.commitReading> = async (ctx, in
     isResolution: Boolean(input.resolution),
     notChosen: withdrawn,
   });
+  // After the subjects are found, because withdrawing forgets the links that the old version taught.
+  const replaced = input.savedAs === 'version' && (await replaceVersion(ctx, reading.head, input.documentId));
   const repeated = await followRepeated(ctx, subjects.found, subjects.suggest);
   const found = repeated.found;
   const linked = found.filter(isLinked);
@@ -192,6 +195,7 @@ export const commitReading: Verb<typeof contract.commitReading> = async (ctx, in
     elsewhere: found.filter(({ whose }) => whose.unitId === null).map(({ fact }) => fact.id),
     superseded: chosen.superseded,
     ...(redated.length > 0 && { redated }),
+    ...(replaced && { replaced }),
     errors: [...stored.errors, ...drafted.errors, ...cited.errors],
   };
   await ctx.db
@@ -199,7 +203,16 @@ export const commitReading: Verb<typeof contract.commitReading> = async (ctx, in
     .set({ status: 'saved', document_id: documentId, result: json(result) })
     .where('id', '=', input.id)
     .execute();
-  const { values, errors, unlinked: _, superseded: _kept, redated: _moved, elsewhere, ...counts } = result;
+  const {
+    values,
+    errors,
+    unlinked: _,
+    superseded: _kept,
+    redated: _moved,
+    replaced: _old,
+    elsewhere,
+    ...counts
+  } = result;
   ctx.record({
     verb: 'readings.commit',
     objectType: 'reading',

@@ -98,7 +98,7 @@ export const ask = (papers: Papers, asked: Asked, isSettled: boolean): Drafted |
       id: asked.id,
       kind: asked.kind,
       columns: [...new Set(asked.columns ?? subjects)],
-      figures: asked.figures.map((figure) => toQuestionFigure(mustGet(papers, figure.readingId), figure)),
+      figures: toQuestionFigures(papers, asked.figures),
       beside: asked.beside ?? [],
       place: asked.place ?? null,
       ...(asked.note && { note: asked.note }),
@@ -107,6 +107,16 @@ export const ask = (papers: Papers, asked: Asked, isSettled: boolean): Drafted |
       chosen: chosen?.id ?? null,
     },
   };
+};
+
+const toQuestionFigures = (papers: Papers, figures: readonly Figure[]): Question['figures'] => {
+  const quoted = figures.map((figure) => ({ figure, paper: mustGet(papers, figure.readingId) }));
+  const hasNamesake = ({ id, title, issuedOn }: Paper) =>
+    quoted.some(({ paper }) => paper.id !== id && paper.title === title && paper.issuedOn === issuedOn);
+  return quoted.map(({ figure, paper }) => ({
+    ...toQuestionFigure(paper, figure),
+    ...(hasNamesake(paper) && { file: { name: paper.fileName, isSaved: paper.status === 'saved' } }),
+  }));
 };
 
 export const toQuestionFigure = (paper: Paper, figure: Figure): Question['figures'][number] => ({

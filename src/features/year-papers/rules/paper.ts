@@ -11,7 +11,7 @@ import type {
   ReviewFinding,
   SideForm,
 } from '../../readings/contract.ts';
-import type { Stated } from '../contract.ts';
+import type { Registered, Stated } from '../contract.ts';
 
 export type Reading = ResponseOf<typeof contract.getReading>;
 
@@ -47,6 +47,7 @@ export type Paper = {
   status: 'draft' | 'saved';
   revision: number;
   documentId: string | null;
+  registered?: Registered | undefined;
   setsTargets: boolean;
   /** It names neither its period nor its date. */
   isUndated?: boolean;

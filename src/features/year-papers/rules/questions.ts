@@ -10,6 +10,7 @@ import { askDoubtful, askFinding, askPlaces, askTwoPlans, askYear } from './ask-
 import type { Column } from './columns.ts';
 import { type Figure, isPlan, keyOf, type Paper, toStated } from './paper.ts';
 import { quoteOf } from './quote.ts';
+import { waitsForSavedAs } from './versions.ts';
 
 export type Asked = {
   questions: Question[] /** Keys of figures that wait for an answer. */;
@@ -54,13 +55,14 @@ const listRestated = (papers: readonly Paper[], earlier: readonly Paper[], year:
   return [...saved, ...listYearResults(papers, year).filter(({ subject }) => subjects.has(subject))];
 };
 
-/** `papers` must be sorted by date, as must `earlier`, the saved ones of the year before. */
+/** `all` must be sorted by date, as must `earlier`, the saved ones of the year before. */
 export const askQuestions = (
-  papers: readonly Paper[],
+  all: readonly Paper[],
   columns: readonly Column[],
   year: number,
   earlier: readonly Paper[] = [],
 ): Asked => {
+  const papers = all.filter((paper) => !waitsForSavedAs(paper));
   const byId: Papers = new Map([...earlier, ...papers].map((paper) => [paper.id, paper]));
   const drafts = papers.filter(({ status }) => status === 'draft');
   const asked: Drafted[] = [];
@@ -111,6 +113,7 @@ export const askQuestions = (
   const held = new Set(asked.flatMap((one) => one.held.map(keyOf)));
   const links = askLinks(byId, columns, { year, held });
   for (const figure of links.flatMap((one) => one.held)) held.add(keyOf(figure));
+  for (const figure of all.filter(waitsForSavedAs).flatMap(({ figures }) => figures)) held.add(keyOf(figure));
   return {
     questions: targetsFirst(
       [...asked, ...links].map(({ question }) => question),

@@ -65,6 +65,7 @@ export const toLine = (
     documentId,
     setsTargets,
     ...(setsTargets && { targetColumns: [...planned] }),
+    ...(paper.registered && { registered: paper.registered }),
     ...(frame && { frame }),
     ...(paper.savedFrame && { savedFrame: paper.savedFrame }),
     ...(paper.isWithdrawn && { isWithdrawn: true }),

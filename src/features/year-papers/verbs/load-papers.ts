@@ -16,6 +16,7 @@ import {
   isNotChosen,
   listDecisions,
   listFacts,
+  listReplaced,
   listSideFigures,
   listStillUnread,
   makeSuggester,
@@ -27,20 +28,25 @@ import {
   wantedOf,
 } from '../../readings/index.ts';
 import { getFirstVersionId } from '../../resolutions/index.ts';
+import type { Registered } from '../contract.ts';
 import { getBodyKind, type PaperHead } from '../queries.ts';
 import {
   decidesFigures,
   type Figure,
   findMainFrame,
   findSetting,
+  findVersion,
   isPlan,
   isPossibleTarget,
   isUndated,
   listAdded,
+  listOfVersion,
+  listToReplace,
   type Paper,
   type Reading,
   withCorrections,
 } from '../rules.ts';
+import { findRegistered } from './find-registered.ts';
 import { matchTargets } from './match-targets.ts';
 
 export type LoadedPaper = Paper & { reading: Reading };
@@ -173,6 +179,24 @@ const openReading = async (ctx: Context, { id, status }: PaperHead): Promise<Rea
   return { ...head, ...shown, text, notes, facts, nextFact: null, findings, header, decisions, result };
 };
 
+/** Leaves out the waiting part of a document that a new version will replace, which saving discards. */
+const openReadings = async (ctx: Context, heads: readonly PaperHead[]) => {
+  const opened: (Reading & { numbered: Registered | undefined })[] = [];
+  for (const head of heads) {
+    const reading = await openReading(ctx, head);
+    opened.push({ ...reading, numbered: await findRegistered(ctx, reading) });
+  }
+  const toReplace = listToReplace(opened.map(({ numbered }) => ({ registered: numbered })));
+  const readings = opened.filter(
+    ({ status, documentId }) => status === 'saved' || !toReplace.has(documentId),
+  );
+  const replaced = await listReplaced(
+    ctx.db,
+    readings.flatMap(({ documentId }) => documentId ?? []),
+  );
+  return { readings, toReplace, replaced };
+};
+
 type Known = { year: number; resolution: { id: string; status: 'draft' | 'adopted' } | null };
 
 /** Whether the reading contains the targets that were still pending when the rest of their resolution was saved. */
@@ -188,8 +212,7 @@ export const loadPapers = async (
 ): Promise<LoadedPaper[]> => {
   const root = await getHomeUnit(ctx);
   const units = await listAllUnits(ctx.db);
-  const readings: Reading[] = [];
-  for (const head of heads) readings.push(await openReading(ctx, head));
+  const { readings, toReplace, replaced } = await openReadings(ctx, heads);
   const figures = new Map(
     readings.map((reading) => [reading.id, figuresOf(reading, root, units, known.year)]),
   );
@@ -221,12 +244,20 @@ export const loadPapers = async (
     );
   return readings.map((reading): LoadedPaper => {
     const read = mustGet(figures, reading.id).filter((one) => setsTargets(reading) || !isPossibleTarget(one));
-    const stored = storedByDocument.get(reading.documentId) ?? [];
+    const ofDocument = storedByDocument.get(reading.documentId) ?? [];
+    const version = findVersion(reading.id, replaced);
+    const stored = listOfVersion(ofDocument, version, replaced);
     // A document that was saved in parts has several readings.
-    const first = readings.find((one) => one.status === 'saved' && one.documentId === reading.documentId);
+    const first = readings.find(
+      (one) =>
+        one.status === 'saved' &&
+        one.documentId === reading.documentId &&
+        findVersion(one.id, replaced) === version,
+    );
     const added = reading === first ? listAdded(reading.id, stored, root.id) : [];
-    const own =
-      reading.status === 'saved'
+    const own = toReplace.has(reading.documentId)
+      ? []
+      : reading.status === 'saved'
         ? [...asStored(read, stored, root.id), ...added]
         : proposeSubjects(reading, read);
     const { id, header, fileName, revision, documentId, text } = reading;
@@ -240,6 +271,7 @@ export const loadPapers = async (
       status: reading.status === 'saved' ? 'saved' : 'draft',
       revision,
       documentId,
+      registered: reading.numbered,
       setsTargets: setsTargets(reading),
       isUndated: isUndated(header),
       place: otherPlaceOf(reading),
@@ -247,9 +279,12 @@ export const loadPapers = async (
       savedFrame: main && findMainFrame(stored, root.id),
       isWithdrawn:
         reading.status === 'saved' &&
-        stored.length > 0 &&
-        stored.every(({ withdrawnAt }) => withdrawnAt !== null),
-      unread: reading === (first ?? reading) ? listStillUnread({ ...reading, states }, stored).length : 0,
+        ofDocument.length > 0 &&
+        ofDocument.every(({ withdrawnAt }) => withdrawnAt !== null),
+      unread:
+        !version && reading === (first ?? reading)
+          ? listStillUnread({ ...reading, states }, stored).length
+          : 0,
       rootUnitId: root.id,
       text,
       figures: own,

@@ -17,12 +17,14 @@ import {
   keyOf,
   listAdjustments,
   listPlanChoices,
+  listToReplace,
   listYearResults,
   proposeCounting,
   rateColumn,
   sortFigure,
   toLine,
   totalOf,
+  withoutResultOf,
   withRepeatedPlans,
   yearOfNewest,
 } from '../rules.ts';
@@ -86,7 +88,8 @@ export const openYear = async (
   );
   const ordered = sortPapers(loaded, year);
   const setting = ordered.find(({ setsTargets, status }) => setsTargets && status === 'draft');
-  const saved = measuredRows(overview.rows).map(columnOfRow);
+  const toReplace = listToReplace(ordered);
+  const saved = measuredRows(overview.rows).map((row) => withoutResultOf(columnOfRow(row), toReplace));
   const isKnown = new Set(saved.map(({ id }) => id));
   const added = setting ? columnsOfPaper(setting).filter(({ id }) => !isKnown.has(id)) : [];
   const columns = [...saved, ...added];

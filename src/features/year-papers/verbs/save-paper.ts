@@ -3,7 +3,7 @@ import { ruleBroken } from '../../../kernel/problem.ts';
 import type { Context } from '../../../store/context.ts';
 import { commitReading, firstSaveForm, saveDecisions, toCommit } from '../../readings/index.ts';
 import { combineTargets, deleteResolution, getResolution, shareTarget } from '../../resolutions/index.ts';
-import type { CompoundItem } from '../contract.ts';
+import type { CompoundItem, Registered } from '../contract.ts';
 import { continueReading } from '../queries.ts';
 import { isApart, isPlan, keyOf } from '../rules.ts';
 import type { LoadedPaper } from './load-papers.ts';
@@ -17,6 +17,7 @@ type Options = {
   /** The draft resolution to which the targets are added; null: the document creates its own. */
   resolutionId: string | null;
   combined: readonly CompoundItem[];
+  registered: Registered | undefined;
 };
 export type Committed = Awaited<ReturnType<typeof commitReading>>;
 
@@ -72,9 +73,11 @@ export const savePaper = async (ctx: Context, paper: LoadedPaper, options: Optio
     : reading;
   const targetPeriod = paper.figures.find((one) => isPlan(one) && !isApart(one))?.period.code ?? null;
   const form = firstSaveForm(reading, { targetPeriod, thisYear: String(options.year) });
+  const { documentId, savedAs = null } = options.registered ?? {};
+  const into = documentId ? { isRegistered: true, documentId, savedAs } : {};
   const committed = await commitReading(
     ctx,
-    toCommit(id, revision, { ...form, makesResolution: paper.setsTargets }),
+    toCommit(id, revision, { ...form, ...into, makesResolution: paper.setsTargets }),
   );
   const { resolutionId, combined } = options;
   const targets = committed.resolutionId ? await combineItems(ctx, committed.resolutionId, combined) : 0;

@@ -8,7 +8,8 @@ import type { Context } from '../../../store/context.ts';
 import { adoptResolution, adoptSignedResolution } from '../../resolutions/index.ts';
 import type { Verb } from '../../slice.ts';
 import type { CompoundItem, contract, SavedPaper } from '../contract.ts';
-import { isPlan, keyOf } from '../rules.ts';
+import { isPlan, keyOf, waitsForSavedAs } from '../rules.ts';
+import { findRegistered } from './find-registered.ts';
 import type { LoadedPaper } from './load-papers.ts';
 import { type OpenYear, openYear } from './open-year.ts';
 import { runInSavepoint } from './run-in-savepoint.ts';
@@ -93,9 +94,17 @@ export const saveYearPapers: Verb<typeof contract.saveYearPapers> = async (ctx, 
   let outcome: Pick<Output, 'resolution' | 'notAdopted'> = { resolution: null, notAdopted: null };
   const chosen = choose(year, input.papers);
   const combined = chooseItems(year, input.combine);
+  let held = 0;
   for (const [i, { paper, expectedRevision }] of chosen.entries()) {
     const { counts } = mustGet(lines, paper.id);
     const waiting = year.waiting(paper);
+    const figures = counts.part + counts.full + counts.other;
+    // A document that this request has just saved can have the same number.
+    const registered = await findRegistered(ctx, paper.reading);
+    if (waitsForSavedAs({ registered })) {
+      held += figures + counts.targets;
+      continue;
+    }
     // All figures still wait for an answer.
     if (paper.figures.length > 0 && waiting.size === paper.figures.length) continue;
     // A document without a date is as new as the time it was saved, so no two may have the same.
@@ -106,6 +115,7 @@ export const saveYearPapers: Verb<typeof contract.saveYearPapers> = async (ctx, 
         expectedRevision,
         waiting,
         combined,
+        registered,
         resolutionId: year.view.resolution?.id ?? null,
       }),
     );
@@ -126,7 +136,6 @@ export const saveYearPapers: Verb<typeof contract.saveYearPapers> = async (ctx, 
       continue;
     }
     const { done } = attempted;
-    const figures = counts.part + counts.full + counts.other;
     saved.push(toSaved(paper, { targets: done.targets, figures }, done));
     const id = done.resolutionId ?? year.view.resolution?.id;
     if (!id || !paper.setsTargets) continue;
@@ -144,6 +153,6 @@ export const saveYearPapers: Verb<typeof contract.saveYearPapers> = async (ctx, 
     papers: saved,
     targets: sum('targets'),
     figures: sum('figures'),
-    waiting: chosen.reduce((total, { paper }) => total + mustGet(lines, paper.id).counts.waiting, 0),
+    waiting: chosen.reduce((total, { paper }) => total + mustGet(lines, paper.id).counts.waiting, held),
   };
 };

@@ -18,6 +18,7 @@ import { DocumentField } from '../documents/document-field.tsx';
 import { NumberConflict } from '../documents/document-form.tsx';
 import { ResolutionFields } from './resolution-fields.tsx';
 import { RivalNote } from './rival-note.tsx';
+import { SavedAsField, useSavedAs } from './saved-as-field.tsx';
 import type { Tally } from './tally.ts';
 import type { Reading } from './use-review.ts';
 import { words } from './words.ts';
@@ -42,11 +43,13 @@ export function SaveForm({ reading, review, tally, flush, onClose }: Props) {
   const commit = useWrite(contract.commitReading);
   const save = async () => commit.mutateAsync(toCommit(reading.id, await flush(), form.fields));
   const { makesResolution } = form.fields;
+  const savedAs = useSavedAs(reading, form.fields);
   return (
-    <Form form={form} save={save} onCancel={onClose} submitLabel={t('save')}>
+    <Form form={form} save={save} onCancel={onClose} submitLabel={t('save')} isDisabled={savedAs.isOpen}>
       <TallyLines tally={tally} withResolution={makesResolution} />
       <RivalNote readingId={reading.id} review={review} />
       <DocumentFieldset form={form} />
+      {savedAs.isAsked && <SavedAsField form={form} />}
       <div className="pair">
         <TextField label={t('mainPeriod')} required maxLength={20} {...form.field('period')} />
         <SelectField
@@ -95,7 +98,12 @@ function DocumentFieldset({ form }: { form: FormState<Fields> }) {
         ]}
       />
       {isRegistered ? (
-        <DocumentField label={t('existing')} required {...form.field('documentId')} />
+        <DocumentField
+          label={t('existing')}
+          required
+          {...form.field('documentId')}
+          onChange={(documentId) => form.set({ documentId, savedAs: null })}
+        />
       ) : (
         <NewDocument form={form} />
       )}

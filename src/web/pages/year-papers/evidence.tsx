@@ -3,13 +3,16 @@ import { cutRuns } from '../../../features/readings/rules.ts';
 import type { QuestionFigure } from '../../../features/year-papers/contract.ts';
 import { itemAt } from '../../../kernel/must-get.ts';
 import { useFormat } from '../../format.ts';
+import { useWords } from '../../i18n.ts';
+import { words } from './version-words.ts';
 
-type Quoted = Pick<QuestionFigure, 'readingId' | 'factId' | 'paper' | 'issuedOn' | 'quote'>;
+type Quoted = Pick<QuestionFigure, 'readingId' | 'factId' | 'paper' | 'issuedOn' | 'file' | 'quote'>;
 
 /** One sentence with its figures marked, and a link to its document. */
 export function Evidence({ figures }: { figures: readonly Quoted[] }) {
+  const t = useWords(words);
   const f = useFormat();
-  const { readingId, factId, paper, issuedOn, quote } = itemAt(figures, 0);
+  const { readingId, factId, paper, issuedOn, file, quote } = itemAt(figures, 0);
   const marks = figures.map((one) => ({ id: one.factId, start: one.quote.start, end: one.quote.end }));
   // Between the cells of a row, a space would let "1,2" and "2,5" read as one number.
   const wordsAt = (start: number, end: number) => quote.text.slice(start, end).replace(/\t+/g, ' | ');
@@ -28,6 +31,8 @@ export function Evidence({ figures }: { figures: readonly Quoted[] }) {
       >
         {issuedOn && `${f.day(issuedOn)} · `}
         {paper}
+        {file && ` · ${file.name}`}
+        {file?.isSaved && ` (${t('savedMark')})`}
       </Link>
     </li>
   );

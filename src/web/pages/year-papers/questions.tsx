@@ -12,6 +12,7 @@ import { type EnteredPlan, PlanDialog } from './plan-dialog.tsx';
 import { QuestionCard } from './question-card.tsx';
 import { answerWords, questionText } from './question-words.ts';
 import { useAnswers } from './use-answers.ts';
+import { VersionCard } from './version-card.tsx';
 import { words } from './words.ts';
 
 type Props = { data: YearPapers; adoption: Adoption | null };
@@ -36,7 +37,7 @@ const useFocusAfterAnswer = (isAnswering: boolean, openCount: number) => {
 
 export function Questions({ data, adoption }: Props) {
   const t = useWords(words);
-  const { answering, answer, enterPlan, dropAll, reopen } = useAnswers(data);
+  const { answering, answer, answerSavedAs, enterPlan, dropAll, reopen } = useAnswers(data);
   const [unplanned, setUnplanned] = useState<Question | null>(null);
   const open = data.questions.filter(({ chosen }) => chosen === null);
   const answered = data.questions.filter(({ chosen }) => chosen !== null);
@@ -71,6 +72,14 @@ export function Questions({ data, adoption }: Props) {
     <section aria-label={t('questions')} className="stack">
       <ul className="plain questions">
         {adoption && <AdoptionCard {...adoption} />}
+        {data.papers.map((paper) => (
+          <VersionCard
+            key={paper.readingId}
+            paper={paper}
+            isAnswering={answering !== null}
+            onAnswer={answerSavedAs}
+          />
+        ))}
         {open.filter(({ isDetail }) => !isDetail).map(toCard)}
       </ul>
       {details.length > 0 && (

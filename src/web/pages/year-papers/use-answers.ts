@@ -2,7 +2,8 @@
 // too.
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import { type MeasureFact, contract as readings } from '../../../features/readings/contract.ts';
+import { type MeasureFact, contract as readings, type SavedAs } from '../../../features/readings/contract.ts';
+import { decideSavedAs } from '../../../features/readings/rules.ts';
 import {
   contract,
   type PlanChoice,
@@ -66,6 +67,8 @@ export const useAnswers = ({ papers }: YearPapers) => {
           state: { ...state, ...(state.fact?.kind === 'measure' && { fact: { ...state.fact, ...plan } }) },
         })),
       ),
+    answerSavedAs: (readingId: string, savedAs: SavedAs | null) =>
+      send({ questionId: '', answerId: '' }, [{ readingId, ...decideSavedAs(savedAs) }]),
     switchPlans: (plans: readonly PlanChoice[]) =>
       send(
         { questionId: '', answerId: '' },

@@ -3,7 +3,7 @@ import { Button } from '@mantine/core';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
 import { contract, type YearPapers } from '../../../features/year-papers/contract.ts';
-import { countTargets, joinParts } from '../../../features/year-papers/rules.ts';
+import { countTargets, joinParts, waitsForSavedAs } from '../../../features/year-papers/rules.ts';
 import { LinkButton } from '../../components/link-button.tsx';
 import { PageHead } from '../../components/page-head.tsx';
 import { Await, Empty, ErrorBox } from '../../components/states.tsx';
@@ -56,6 +56,7 @@ function Year({ data }: { data: YearPapers }) {
   const needsDay = adoptedOn === '';
   const open =
     questions.filter(({ chosen }) => chosen === null).length +
+    papers.filter(waitsForSavedAs).length +
     (needsDay || adoption?.answer === null ? 1 : 0);
   const title =
     total.drafts === 0
