@@ -2713,6 +2713,7 @@ create table document_file (
   added_by uuid,
   added_at timestamp with time zone not null,
   removed_at timestamp with time zone,
+  replaced_at timestamp with time zone,
   PRIMARY KEY (body_id, file_id),
   FOREIGN KEY (body_id) REFERENCES body(id),
   FOREIGN KEY (body_id, added_by) REFERENCES person(body_id, id),

@@ -922,6 +922,7 @@ type DocumentFileTable = {
   added_by: string | null;
   added_at: string;
   removed_at: string | null;
+  replaced_at: string | null;
 };
 
 type DocumentReaderTable = {

@@ -187,5 +187,12 @@ it('asks whether a file with a registered number is a new version, on the page a
     await press(page, 'Bản mới, thay bản đã lưu');
     await press(page, 'Lưu 1 số');
     await page.getByRole('heading', { level: 1, name: 'Năm 2005 đã lưu 1 văn bản' }).waitFor();
+    const { papers } = await call(page, yearPapers.listYearPapers, { year: 2005 });
+    await page.goto(`/app/documents/${papers[0]?.documentId}`);
+    await page.getByText('từ tệp ban-2.txt').waitFor();
+    await page.getByRole('link', { name: 'Xem nội dung tệp ban-1.txt' }).click();
+    await page.getByText('Tệp này đã được thay bằng bản mới.').waitFor();
+    await page.getByRole('link', { name: 'Xem bản mới' }).click();
+    await page.getByText('từ tệp ban-2.txt').waitFor();
   });
 });

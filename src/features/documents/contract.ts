@@ -56,6 +56,8 @@ export const DocumentFile = z.object({
   textLength: z.number().int(),
   addedBy: PersonRef.nullable(),
   addedAt: Instant,
+  /** Since then the document has a new version in another file. */
+  replacedAt: Instant.optional(),
 });
 export type DocumentFile = z.output<typeof DocumentFile>;
 

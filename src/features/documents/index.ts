@@ -21,7 +21,7 @@ export {
 export { passageAt } from './rules.ts';
 export { refuseSecrets, refuseSecretWords } from './verbs/refuse-secrets.ts';
 export { relateDocuments } from './verbs/relate-documents.ts';
-export { attachFile, keepFile } from './verbs/store-files.ts';
+export { attachFile, keepFile, markFilesReplaced } from './verbs/store-files.ts';
 export const documents = slice({ name: 'documents', contract, verbs, edits, prepare: prepareFiles });
 export { createDocument, getDocument, updateDocument } from './verbs/documents.ts';
 export { addDocumentFile } from './verbs/files.ts';

@@ -15,7 +15,6 @@ export { packFacts, unpackFacts } from './queries/pack-facts.ts';
 export { listPlanned } from './queries/planned.ts';
 export { getStoredReading, listDecisions } from './queries/readings.ts';
 export {
-  isCurrentFile,
   isReplacedFigure,
   listCurrentReadings,
   listReplaced,

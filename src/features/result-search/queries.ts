@@ -2,7 +2,7 @@ import { type Kysely, sql } from 'kysely';
 import type { DecimalString } from '../../kernel/decimal.ts';
 import type { Database } from '../../store/tables.ts';
 import { type Reader, visibleTo } from '../documents/index.ts';
-import { type FactState, isCurrentFile, type placeOfPaper } from '../readings/index.ts';
+import type { FactState, placeOfPaper } from '../readings/index.ts';
 import type { YearText } from './search/sentences.ts';
 
 type Db = Kysely<Database>;
@@ -42,7 +42,7 @@ export const listYearFiles = async (
     ])
     .where(visibleTo(reader))
     .where('file.removed_at', 'is', null)
-    .where(isCurrentFile('file'))
+    .where('file.replaced_at', 'is', null)
     .where(sql<boolean>`${bytes} > 0`)
     .where(sql<boolean>`(document.issued_on is null or document.issued_on >= ${`${year}-01-01`})`)
     .where(

@@ -81,6 +81,8 @@ export const YearPaper = z.object({
   isWithdrawn: z.boolean().optional(),
   /** The number of figures and parts of tables that were not read, and that nobody has added. Absent: none. */
   unread: z.number().int().optional(),
+  /** The file that has them. */
+  unreadFileId: Id.optional(),
   cells: z.array(z.object({ column: z.string(), state: z.enum(CELL_STATES), figures: z.array(Stated) })),
   /**
    * Numbers of figures. `other`: results without a target in this year; `waiting`: not saved until a question is

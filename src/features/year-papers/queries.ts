@@ -7,13 +7,14 @@ import type { Database } from '../../store/tables.ts';
 import { type FactState, packFacts, unpackFacts } from '../readings/index.ts';
 import { type Dated, type Reading, withYears } from './rules.ts';
 
-export type PaperHead = Dated & { id: string; status: 'draft' | 'saved'; year: number };
+export type PaperHead = Dated & { id: string; fileId: string; status: 'draft' | 'saved'; year: number };
 
 export const listPaperHeads = async (db: Kysely<Database>): Promise<PaperHead[]> => {
   const rows = await db
     .selectFrom('reading')
     .select([
       'id',
+      'file_id as fileId',
       'status',
       'started_at',
       'updated_at',
@@ -23,13 +24,13 @@ export const listPaperHeads = async (db: Kysely<Database>): Promise<PaperHead[]>
     .where('status', 'in', ['draft', 'saved'])
     .orderBy('started_at')
     .execute();
-  const heads = rows.map(({ id, status, started_at, updated_at, header, resolution_id }) => {
+  const heads = rows.map(({ id, fileId, status, started_at, updated_at, header, resolution_id }) => {
     // A resolution belongs to the year that it plans, not to the one that it reviews.
     const period = header.targetPeriod ?? header.period;
     const dated = { period, issuedOn: header.issuedOn, startedAt: started_at };
     const reviewedYears = header.type === 'nghi_quyet' || resolution_id ? [] : header.reviewedYears;
     const savedAt = status === 'saved' ? updated_at : null;
-    return { ...dated, savedAt, reviewedYears, id, status: status as PaperHead['status'] };
+    return { ...dated, savedAt, reviewedYears, id, fileId, status: status as PaperHead['status'] };
   });
   return withYears(heads);
 };

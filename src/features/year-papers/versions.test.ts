@@ -23,11 +23,11 @@ const FIRST = report(`${pigs('37.200')} ${EXPORTS} Về nước sạch, con số
 
 const list = async (world: World) => must(await world.call('nga', contract.listYearPapers, { year: 2024 }));
 
-const saveAll = async (world: World) => {
+const saveAll = async (world: World, options: { adoptedOn?: string } = {}) => {
   const papers = (await list(world)).papers
     .filter(({ status }) => status === 'draft')
     .map(({ readingId, revision }) => ({ readingId, expectedRevision: revision }));
-  const saved = must(await world.call('nga', contract.saveYearPapers, { year: 2024, papers }));
+  const saved = must(await world.call('nga', contract.saveYearPapers, { year: 2024, papers, ...options }));
   expect(saved.papers.flatMap(({ problem }) => problem ?? [])).toEqual([]);
   return saved;
 };
@@ -102,6 +102,51 @@ it('replaces the saved figures with those of a new version, and can restore one'
   await saveAll(world);
   expect(await listResults(world)).toEqual(['35900', null]);
   expect(await countRow(world, documentId)).toBe(2);
+});
+
+it('shows the text of the new version, and marks the old file', async () => {
+  const { world, documentId: id } = await saveFirst();
+  await answer(world, await startReading(world, report(pigs('35.200')), 'v2.txt'), 'version');
+  await saveAll(world);
+  const { files } = must(await world.call('nga', documents.getDocument, { id }));
+  expect(files.map(({ fileName, replacedAt }) => [fileName, Boolean(replacedAt)])).toEqual([
+    ['v2.txt', false],
+    ['v1.txt', true],
+  ]);
+  const textOf = async (fileId?: string) =>
+    must(await world.call('nga', documents.getDocumentText, { id, fileId })).text;
+  expect(await textOf()).toContain('35.200');
+  expect(await textOf(files[1]?.id)).toContain('37.200');
+});
+
+it('offers the levels that a new version of the resolution changes as adjustments', async () => {
+  const resolution = (level: string) =>
+    `TỈNH ỦY BẾN TRE\nSố: 15-NQ/TU\nBến Tre, ngày 08 tháng 12 năm 2023\nNGHỊ QUYẾT\nVề nhiệm vụ năm 2024\nĐiều 1. Các chỉ tiêu chủ yếu năm 2024\n1. Tổng đàn lợn ${level} con.\n2. Kim ngạch xuất khẩu 45 triệu USD.`;
+  const world = await newWorld();
+  await startReading(world, resolution('36.000'));
+  await saveAll(world, { adoptedOn: '2023-12-08' });
+  await answer(world, await startReading(world, resolution('38.000')), 'version');
+  await saveAll(world);
+  const { adjustments } = await list(world);
+  expect(adjustments.map(({ plan, adjusted }) => [plan.value, adjusted.value])).toEqual([['36000', '38000']]);
+  must(
+    await world.call('nga', contract.adjustYearTargets, { year: 2024, adoptedOn: '2023-12-08', adjustments }),
+  );
+  const after = await list(world);
+  expect(after.columns.map(({ plans }) => plans[0]?.value)).toEqual(['38000', '45']);
+  expect(after.adjustments).toEqual([]);
+});
+
+it('counts the unread passages of an annex, and names its file', async () => {
+  const { world, documentId: id } = await saveFirst(report(pigs('37.200')));
+  const annex = report(`${EXPORTS} Vào mùa cao điểm, các cơ sở chế biến cần 2.400 lao động.`);
+  await answer(world, await startReading(world, annex, 'phu-luc.txt'), 'annex');
+  await saveAll(world);
+  const { files } = must(await world.call('nga', documents.getDocument, { id }));
+  expect(joinParts((await list(world)).papers).at(-1)).toMatchObject({
+    unread: 1,
+    unreadFileId: files[1]?.id,
+  });
 });
 
 it('offers an announcement the remarks of the latest version only', async () => {

@@ -1,7 +1,7 @@
 // The documents that review a period for the whole body, with their texts.
 import { sql } from 'kysely';
 import type { Context } from '../../../store/context.ts';
-import { isCurrentFile, isReplacedFigure } from '../../readings/index.ts';
+import { isReplacedFigure } from '../../readings/index.ts';
 
 export type PeriodReport = {
   documentId: string;
@@ -52,7 +52,7 @@ export const listPeriodReports = async (
     from reviewing r
       join document d on d.id = r.document_id
       join document_file t on t.body_id = d.body_id and t.document_id = d.id and t.removed_at is null
-        and (${sql.lit(withReplaced)} or ${isCurrentFile('t')})
+        and (${sql.lit(withReplaced)} or t.replaced_at is null)
     window ranked as (order by r.results desc, d.id, t.ordinal)
     order by r.results desc, d.id, t.ordinal`.execute(db);
   const reports = rows.flatMap(({ text, ...report }) => (text === null ? [] : { ...report, text }));

@@ -58,6 +58,7 @@ export const findTreeDocuments = async (
     .select(['document_id as id', sql<string>`left(text, ${OPENING_SOURCE})`.as('text')])
     .where('document_id', 'in', [...refs.keys()])
     .where('removed_at', 'is', null)
+    .where('replaced_at', 'is', null)
     .orderBy('ordinal', 'desc')
     .execute();
   // Later entries overwrite earlier ones, so the first file's text must come last.
@@ -116,6 +117,7 @@ export const listTexts = async ({ db }: Context, documentId: string): Promise<st
     .select('text')
     .where('document_id', '=', documentId)
     .where('removed_at', 'is', null)
+    .where('replaced_at', 'is', null)
     .orderBy('ordinal')
     .execute();
   return rows.map((row) => row.text);

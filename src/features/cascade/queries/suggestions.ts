@@ -37,14 +37,14 @@ export const selectSuggestions = async (
     citing as (
       select d.id, d.issuer, 'cites' as why,
         (select substr(f.text, greatest(1, strpos(lower(f.text), lower(${symbol})) - ${AROUND}), ${2 * AROUND + symbol.length})
-         from document_file f where f.document_id = d.id and f.removed_at is null
+         from document_file f where f.document_id = d.id and f.removed_at is null and f.replaced_at is null
            and strpos(lower(f.text), lower(${symbol})) > 0 order by f.ordinal limit 1) as quote, d.issued_on
       from document d
       where ${symbol} <> '' and d.id <> ${document.id}
         and (${document.issuedOn}::date is null or d.issued_on is null or d.issued_on >= ${document.issuedOn}::date)
         and not exists (select from document_relation r where r.from_id = d.id and r.to_id = ${document.id} and r.kind = 'implements')
         and (strpos(lower(d.title), lower(${symbol})) > 0 or exists (
-          select from document_file f where f.document_id = d.id and f.removed_at is null
+          select from document_file f where f.document_id = d.id and f.removed_at is null and f.replaced_at is null
             and strpos(lower(f.text), lower(${symbol})) > 0)))
     select id, issuer, why, quote from (select * from linked union all select * from citing) as found
     order by why desc, issued_on nulls last, id limit ${LIMIT}`.execute(ctx.db);

@@ -93,13 +93,16 @@ export const listFiles = async (db: Kysely<Database>, documentId: string): Promi
       'person.id as personId',
       'person.name as personName',
       'document_file.added_at as addedAt',
+      'document_file.replaced_at as replacedAt',
     ])
     .where('document_file.document_id', '=', documentId)
     .where('document_file.removed_at', 'is', null)
+    .orderBy((eb) => eb('document_file.replaced_at', 'is not', null))
     .orderBy('document_file.ordinal')
     .execute();
-  return rows.map(({ personId, personName, ...file }) => ({
+  return rows.map(({ personId, personName, replacedAt, ...file }) => ({
     ...file,
+    ...(replacedAt && { replacedAt }),
     addedBy: leftJoined({ id: personId, name: personName }),
   }));
 };

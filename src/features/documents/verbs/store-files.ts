@@ -48,3 +48,18 @@ export const attachFile = async (
   if (!stored) throw new Error(`file ${file.id} was not attached`);
   return stored;
 };
+
+/** Marks the files of an earlier version, so that the text of the document no longer includes them. */
+export const markFilesReplaced = async (
+  { db, now }: Context,
+  documentId: string,
+  fileIds: readonly string[],
+): Promise<void> => {
+  if (!fileIds.length) return;
+  await db
+    .updateTable('document_file')
+    .set({ replaced_at: now })
+    .where('document_id', '=', documentId)
+    .where('file_id', 'in', fileIds)
+    .execute();
+};

@@ -135,7 +135,7 @@ export const commitReading: Verb<typeof contract.commitReading> = async (ctx, in
     notChosen: withdrawn,
   });
   // After the subjects are found, because withdrawing forgets the links that the old version taught.
-  const replaced = input.savedAs === 'version' && (await replaceVersion(ctx, reading.head, input.documentId));
+  const replaced = input.savedAs === 'version' && (await replaceVersion(ctx, reading, input.documentId));
   const repeated = await followRepeated(ctx, subjects.found, subjects.suggest);
   const found = repeated.found;
   const linked = found.filter(isLinked);

@@ -82,7 +82,7 @@ export const toDrafts = async (ctx: Context, sources: readonly DraftSource[]): P
 
 const textOf = async ({ db }: Context, documentId: string): Promise<string> =>
   (await listFileTexts(db, documentId))
-    .filter((file) => !file.isRemoved)
+    .filter((file) => file.isCurrent)
     .map((file) => file.text)
     .join('\n\n');
 

@@ -7,11 +7,13 @@ import { extentIn, type Figure, isInPlay, isPlan, type Paper, toStated } from '.
 import { quoteOf } from './quote.ts';
 import { inUnit, isSameLevel, type Level } from './same-figure.ts';
 
+type Stating = { paper: Paper; figure: Figure };
+
 /** In the unit of the target; null where the figure has no adjusted plan, or one in a unit that does not fit. */
-const findAdjustedLevel = (figure: Figure, unit: string | null): Level | null => {
+const findAdjustedLevel = ({ paper, figure }: Stating, unit: string | null): Level | null => {
   const { fact } = figure;
   const plan = isPlan(figure)
-    ? fact.isAdjusted && fact
+    ? (fact.isAdjusted || (paper.correctsTargets && !fact.isInTasks)) && fact
     : fact.relations.find(
         ({ type, basis }) => type === 'plan_value' && baselineIn(basis ?? '') === 'revised',
       );
@@ -25,15 +27,13 @@ const findAdjustedLevel = (figure: Figure, unit: string | null): Level | null =>
   return level.value || (level.valueMin && level.valueMax) ? level : null;
 };
 
-type Stating = { paper: Paper; figure: Figure };
-
 /** The last adjustment of a target counts. Declining a level also declines the earlier documents that state it. */
 const listOfTarget = ({ targetId, name, unit, plans: [rated], row }: Column, stated: readonly Stating[]) => {
   if (!targetId || !rated) return { offered: [], declined: [] };
   const originals = row?.baselines.filter((one) => one.name !== 'revised') ?? [];
   const declined: Adjustment[] = [];
   for (const { paper, figure } of stated.toReversed()) {
-    const level = findAdjustedLevel(figure, unit);
+    const level = findAdjustedLevel({ paper, figure }, unit);
     // A decision often repeats the level that it replaces.
     const passed = [...originals, ...declined.map(({ adjusted }) => adjusted)];
     if (!level || passed.some((one) => isSameLevel(one, level))) continue;
@@ -62,7 +62,9 @@ export const listAdjustments = (
   year: number,
 ): Pick<YearPapers, 'adjustments' | 'declinedAdjustments'> => {
   const stated = papers
-    .filter(({ status, setsTargets }) => status === 'saved' && !setsTargets)
+    .filter(
+      ({ status, setsTargets, correctsTargets }) => status === 'saved' && (!setsTargets || correctsTargets),
+    )
     .flatMap((paper) => paper.figures.map((figure) => ({ paper, figure })))
     .filter(({ figure }) => figure.isOwn && isInPlay(figure) && extentIn(figure, year) === 'full');
   const bySubject = Map.groupBy(stated, ({ figure }) => figure.subject);

@@ -42,6 +42,7 @@ export type Figure = {
 export type Paper = {
   id: string;
   title: string;
+  fileId?: string;
   fileName: string;
   issuedOn: string | null;
   status: 'draft' | 'saved';
@@ -49,6 +50,8 @@ export type Paper = {
   documentId: string | null;
   registered?: Registered | undefined;
   setsTargets: boolean;
+  /** A later version of the document that set the targets. */
+  correctsTargets?: boolean;
   /** It names neither its period nor its date. */
   isUndated?: boolean;
   /** The place of the figure, where it is not a unit of the body. */

@@ -69,7 +69,7 @@ export const toLine = (
     ...(frame && { frame }),
     ...(paper.savedFrame && { savedFrame: paper.savedFrame }),
     ...(paper.isWithdrawn && { isWithdrawn: true }),
-    ...(paper.unread && { unread: paper.unread }),
+    ...(paper.unread && { unread: paper.unread, unreadFileId: paper.fileId }),
     cells,
     counts: {
       targets: count('plan'),
@@ -92,7 +92,8 @@ export const joinParts = (lines: readonly YearPaper[]): YearPaper[] => {
       setsTargets: same.some(({ setsTargets }) => setsTargets),
       // A file that was read twice into one document states each target in both readings.
       targetColumns: [...new Set(same.flatMap(({ targetColumns = [] }) => targetColumns))],
-      unread: same.find(({ unread }) => unread)?.unread,
+      unread: same.reduce((sum, { unread = 0 }) => sum + unread, 0) || undefined,
+      unreadFileId: same.find(({ unread }) => unread)?.unreadFileId,
       cells: [...Map.groupBy(cells, ({ column }) => column)].map(([column, here]) => ({
         column,
         state: firstOf(here.map(({ state }) => state).sort((a, b) => STRENGTH[b] - STRENGTH[a])),

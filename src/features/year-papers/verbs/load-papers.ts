@@ -236,6 +236,7 @@ export const loadPapers = async (
   );
   const sidesOf = await openSides(ctx, match);
   const storedByDocument = await listStoredByDocument(ctx, readings);
+  const fileIds = new Map(heads.map(({ id, fileId }) => [id, fileId]));
   const proposeSubjects = (reading: Reading, read: readonly Figure[]): Figure[] =>
     withSubjects(reading, read, match).map((figure) =>
       setsTargets(reading) && isPlan(figure)
@@ -248,13 +249,14 @@ export const loadPapers = async (
     const version = findVersion(reading.id, replaced);
     const stored = listOfVersion(ofDocument, version, replaced);
     // A document that was saved in parts has several readings.
-    const first = readings.find(
+    const parts = readings.filter(
       (one) =>
         one.status === 'saved' &&
         one.documentId === reading.documentId &&
         findVersion(one.id, replaced) === version,
     );
-    const added = reading === first ? listAdded(reading.id, stored, root.id) : [];
+    const firstOfText = parts.find(({ text }) => text === reading.text) ?? reading;
+    const added = reading === parts[0] ? listAdded(reading.id, stored, root.id) : [];
     const own = toReplace.has(reading.documentId)
       ? []
       : reading.status === 'saved'
@@ -266,6 +268,7 @@ export const loadPapers = async (
     return {
       id,
       title: wholeTitle(header),
+      fileId: mustGet(fileIds, id),
       fileName,
       issuedOn: header.issuedOn,
       status: reading.status === 'saved' ? 'saved' : 'draft',
@@ -273,6 +276,7 @@ export const loadPapers = async (
       documentId,
       registered: reading.numbered,
       setsTargets: setsTargets(reading),
+      correctsTargets: setsTargets(reading) && version !== findVersion(setting?.id ?? id, replaced),
       isUndated: isUndated(header),
       place: otherPlaceOf(reading),
       frame: main && { period: main.period, isPlan: main.isPlan, place: main.place },
@@ -282,9 +286,7 @@ export const loadPapers = async (
         ofDocument.length > 0 &&
         ofDocument.every(({ withdrawnAt }) => withdrawnAt !== null),
       unread:
-        !version && reading === (first ?? reading)
-          ? listStillUnread({ ...reading, states }, stored).length
-          : 0,
+        !version && reading === firstOfText ? listStillUnread({ ...reading, states }, stored).length : 0,
       rootUnitId: root.id,
       text,
       figures: own,

@@ -56,6 +56,14 @@ export function DocumentText({ document, fileId, place, checksum }: Props) {
                 </Button>
               )}
             </div>
+            {document.files.some(({ id, replacedAt }) => id === data.fileId && replacedAt) && (
+              <p className="note warn">
+                {t('textReplaced')}{' '}
+                <Link to="/documents/$id" params={{ id: document.id }}>
+                  {t('showCurrent')}
+                </Link>
+              </p>
+            )}
             {place && !query.isPlaceholderData && (
               <p className={data.start === null ? 'note bad' : 'note warn'}>
                 {data.start === null ? t('placeLost') : t('placeShown')}{' '}

@@ -1,3 +1,4 @@
+import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import {
   contract,
@@ -76,12 +77,25 @@ function FileLine({ document, file, writes }: { document: Document; file: Docume
       <span>
         <a href={addressOf(contract.downloadDocumentFile, which)} download>
           {file.fileName}
-        </a>
+        </a>{' '}
+        {file.replacedAt && <span className="tag">{t('replacedFile')}</span>}
         <span className="small muted" style={{ display: 'block' }}>
           {f.bytes(file.size)}
           {file.textLength === 0 && ` · ${t('scan')}`} · {f.day(file.addedAt)}
           {file.addedBy && `, ${file.addedBy.name}`}
         </span>
+        {document.files.length > 1 && file.textLength > 0 && (
+          <Link
+            className="small"
+            to="/documents/$id"
+            params={{ id: document.id }}
+            search={{ file: file.id }}
+            hash="text"
+            aria-label={t('showTextOf', { name: file.fileName })}
+          >
+            {t('showText')}
+          </Link>
+        )}
       </span>
       {writes && (
         <button

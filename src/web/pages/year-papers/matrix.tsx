@@ -207,13 +207,20 @@ function TitleLink({ paper: { title, status, isWithdrawn, readingId, documentId 
   );
 }
 
-function UnreadLink({ paper: { unread, title, readingId, documentId } }: { paper: YearPaper }) {
+function UnreadLink({ paper }: { paper: YearPaper }) {
+  const { unread, unreadFileId: file, title, readingId, documentId } = paper;
   const t = useWords(words);
   if (!unread) return null;
   const children = t('unread', { count: unread });
   const link = { className: 'small frame', 'aria-label': `${children}: ${title}`, children };
   return documentId ? (
-    <Link {...link} to="/documents/$id" params={{ id: documentId }} hash="unread" />
+    <Link
+      {...link}
+      to="/documents/$id"
+      params={{ id: documentId }}
+      search={file ? { file } : {}}
+      hash="unread"
+    />
   ) : (
     <Link {...link} to="/readings/$id" params={{ id: readingId }} search={{ tab: 'unread', from: 'year' }} />
   );

@@ -1,8 +1,9 @@
 import { invalidField } from '../../../../kernel/problem.ts';
 import type { Context } from '../../../../store/context.ts';
 import { listFigures } from '../../../document-figures/index.ts';
-import { SEES_ALL } from '../../../documents/index.ts';
-import type { ReadingHead, Replaced } from '../../contract.ts';
+import { markFilesReplaced, SEES_ALL } from '../../../documents/index.ts';
+import type { Replaced } from '../../contract.ts';
+import type { StoredReading } from '../../queries/readings.ts';
 import { listCurrentReadings, listReplaced } from '../../queries/replacements.ts';
 import { throwAwayReading } from '../readings.ts';
 import { withdrawDocumentFigures } from '../saved/withdraw-figures.ts';
@@ -13,10 +14,10 @@ import { withdrawDocumentFigures } from '../saved/withdraw-figures.ts';
  */
 export const replaceVersion = async (
   ctx: Context,
-  reading: ReadingHead,
+  reading: StoredReading,
   documentId: string | null | undefined,
 ): Promise<Replaced> => {
-  if (!documentId || documentId === reading.documentId)
+  if (!documentId || documentId === reading.head.documentId)
     throw invalidField('savedAs', 'nothing_to_replace', {
       vi: 'Bản mới chỉ thay được một văn bản đã có trong sổ, đọc từ lần trước',
       en: 'A new version can only replace a registered document from an earlier reading',
@@ -29,6 +30,8 @@ export const replaceVersion = async (
   await withdrawDocumentFigures(ctx, { ids });
   const readings = await listCurrentReadings(ctx.db, documentId);
   for (const { id, status } of readings) if (status === 'draft') await throwAwayReading(ctx, { id });
+  const fileIds = readings.map(({ fileId }) => fileId).filter((id) => id !== reading.fileId);
+  await markFilesReplaced(ctx, documentId, fileIds);
   return {
     readingIds: readings.flatMap(({ id, status }) => (status === 'saved' ? id : [])),
     figureIds: ids.filter((id) => !earlier.has(id)),
