@@ -34,20 +34,19 @@ const cellsOf = (target: PublicRow, marker: string) => {
   ];
 };
 
-const targetsTable = (picture: PublicPicture): PaperBlock => ({
+const targetsTable = ({ period, targets, isProgress }: PublicPicture): PaperBlock => ({
   kind: 'table',
-  caption: `Kết quả thực hiện các chỉ tiêu ${periodName(getPeriod(picture.period), 'vi')}`,
+  caption: `Kết quả thực hiện các chỉ tiêu ${periodName(getPeriod(period), 'vi')}`,
   columns: [
     { header: 'Chỉ tiêu', width: 3.9 },
-    { header: 'Kế hoạch', width: 2.5, align: 'right' },
+    { header: isProgress ? 'Kế hoạch năm' : 'Kế hoạch', width: 2.5, align: 'right' },
     { header: 'Kết quả', width: 2.5, align: 'right' },
     { header: 'So kế hoạch', width: 1.7, align: 'right' },
-    { header: 'Xếp loại', width: 2.6 },
+    ...(isProgress ? [] : [{ header: 'Xếp loại', width: 2.6 }]),
   ],
-  rows: picture.targets.flatMap((target) => [
-    cellsOf(target, ''),
-    ...target.parts.map((part) => cellsOf(part, '– ')),
-  ]),
+  rows: targets
+    .flatMap((target) => [cellsOf(target, ''), ...target.parts.map((part) => cellsOf(part, '– '))])
+    .map((cells) => (isProgress ? cells.slice(0, -1) : cells)),
 });
 
 const blockOf = (block: Block, { picture, illustrative }: PaperInput): PaperBlock[] => {

@@ -1,6 +1,6 @@
 // Contradictions that the editor and the leader should know of. They do not prevent publishing: a report may count
 // another list of targets, and the text may explain that.
-import { factsByKey, type SnapshotContent, statedKey } from '../assessments/index.ts';
+import { factsByKey, type SnapshotContent, showsProgress, statedKey } from '../assessments/index.ts';
 import { countSubjectId } from '../document-figures/index.ts';
 import { statedCounts } from './compose/counts.ts';
 import { missedGrowthWarnings } from './compose/missed-growth.ts';
@@ -38,7 +38,7 @@ const countWarnings = (
   facts: ReadonlyMap<string, KnownFact>,
   snapshot: SnapshotContent,
 ): Announcement['warnings'] => {
-  if (snapshot.rows.length === 0) return [];
+  if (snapshot.rows.length === 0 || showsProgress(snapshot)) return [];
   const frozen = factsByKey(snapshot.facts);
   const statedId = frozen.get(statedKey({ subjectId: MET, number: 'value' }))?.id;
   const ofDocuments =

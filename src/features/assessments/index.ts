@@ -14,6 +14,7 @@ export {
   nameAddition,
   partRows,
   planQualifier,
+  showsProgress,
   statedKey,
   successorsIn,
   tableName,

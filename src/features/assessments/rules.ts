@@ -7,6 +7,7 @@ export * from './rules/facts.ts';
 export * from './rules/findings.ts';
 export * from './rules/measured-rows.ts';
 export * from './rules/plan-qualifier.ts';
+export * from './rules/progress.ts';
 export * from './rules/rate.ts';
 export * from './rules/round-made.ts';
 export * from './rules/score.ts';

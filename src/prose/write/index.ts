@@ -34,7 +34,7 @@ export {
   writeTaskGroups,
 } from './targets-set.ts';
 export { RAISED_TOTAL } from './vi/predicate.ts';
-export { OF_PROVINCES } from './vi/relations.ts';
+export { OF_PROVINCES, PLAN_OF_YEAR } from './vi/relations.ts';
 export { type MeasureOptions, writeMeasure } from './write-measure.ts';
 export {
   asSentence,

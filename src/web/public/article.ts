@@ -6,7 +6,7 @@ import { formatDay, formatInstant } from '../../kernel/format.ts';
 import { itemAt } from '../../kernel/must-get.ts';
 import { getPeriod, periodName } from '../../kernel/period.ts';
 import { type ArticleLinks, previewLinks, publishedLinks } from './article-links.ts';
-import { blocks, legend } from './band.ts';
+import { bandSummary } from './band.ts';
 import { commentsHtml, type Sent } from './comments.ts';
 import { type Html, html } from './html.ts';
 import { articlePath, homePath, inLang, layout, type Page, previewBanner } from './layout.ts';
@@ -45,7 +45,7 @@ const targetsCard = ({ picture }: PublicAnnouncement, links: ArticleLinks, { lan
   const t = WORDS[lang];
   const targets = inLang(links.targets, lang);
   return html`<section class="card" aria-labelledby="ct"><h2 id="ct">${picture.total} ${t.targetsOf} ${periodName(getPeriod(picture.period), lang)}</h2>
-${blocks(picture.targets, lang, t.byBand, (id) => `${targets}#ct-${id}`)}${legend(picture.counts, lang)}
+${bandSummary(picture, lang, (id) => `${targets}#ct-${id}`)}
 <p><a href="${targets}">${t.allTargets}</a></p></section>`;
 };
 

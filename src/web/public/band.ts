@@ -1,7 +1,9 @@
 // Bands on the public pages, shown as shape, text and colour, and the targets of a year as blocks.
+import type { PublicPicture } from '../../features/announcements/contract.ts';
 import { BAND_WORDS, BANDS, type Band } from '../../kernel/figures.ts';
 import type { Lang } from '../../kernel/problem.ts';
 import { Html, html } from './html.ts';
+import { WORDS } from './words.ts';
 
 const ring = '<circle cx="8" cy="8" r="5.8" fill="none" stroke="currentColor" stroke-width="1.5"/>';
 const SHAPES: Record<Band, string> = {
@@ -28,7 +30,7 @@ export const bandWord = (band: Band, lang: Lang): Html =>
 type Counts = readonly { band: Band; count: number }[];
 
 /** One linked block per target, sorted by band. */
-export const blocks = (
+const blocks = (
   targets: readonly { targetId: string; band: Band; name: { vi: string; en: string } }[],
   lang: Lang,
   label: string,
@@ -54,3 +56,8 @@ export const legend = (counts: Counts, lang: Lang): Html =>
       ({ band, count }) =>
         html`<li class="b-${band}">${glyph(band)} <b>${count}</b> ${afterCount(band, lang)}</li>`,
     )}</ul>`;
+
+export const bandSummary = (picture: PublicPicture, lang: Lang, href: (targetId: string) => string): Html =>
+  picture.isProgress
+    ? html`<p class="muted">${WORDS[lang].ratedLater}</p>`
+    : html`${blocks(picture.targets, lang, WORDS[lang].byBand, href)}${legend(picture.counts, lang)}`;

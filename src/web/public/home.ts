@@ -6,7 +6,7 @@ import { BAND_WORDS } from '../../kernel/figures.ts';
 import { formatDay } from '../../kernel/format.ts';
 import { getPeriod, periodName } from '../../kernel/period.ts';
 import { isYesNo } from '../../kernel/yes-no.ts';
-import { blocks, glyph, legend } from './band.ts';
+import { bandSummary, glyph } from './band.ts';
 import { type Html, html } from './html.ts';
 import {
   articlePath,
@@ -52,7 +52,13 @@ const keyFigures = (picture: PublicPicture, body: string, page: Page): Html | fa
     (target) => {
       const plan = target.plans.find((one) => one.isRating) ?? target.plans[0];
       const rating = target.band === 'not_scored' ? target.explanation : BAND_WORDS[target.band];
-      return html`<li><span class="what">${target.name[lang]}${target.isEstimate && ` (${t.vintage_estimate})`}</span><a class="big live" href="${inLang(factPath(body, target.factId), lang)}" data-fact="${target.factId}">${target.text[lang]}</a><span class="what b-${target.band} band">${glyph(target.band)} ${plan?.attainment ? `${plan.attainment[lang]} ${t.plan.toLocaleLowerCase(lang)}` : rating[lang]}</span></li>`;
+      const share =
+        plan?.attainment &&
+        `${plan.attainment[lang]} ${(picture.isProgress ? t.planOfYear : t.plan).toLocaleLowerCase(lang)}`;
+      const under = picture.isProgress
+        ? share && html`<span class="what">${share}</span>`
+        : html`<span class="what b-${target.band} band">${glyph(target.band)} ${share ?? rating[lang]}</span>`;
+      return html`<li><span class="what">${target.name[lang]}${target.isEstimate && ` (${t.vintage_estimate})`}</span><a class="big live" href="${inLang(factPath(body, target.factId), lang)}" data-fact="${target.factId}">${target.text[lang]}</a>${under}</li>`;
     },
   )}</ul></section>`;
 };
@@ -62,7 +68,7 @@ const year = (picture: PublicPicture, body: string, page: Page): Html => {
   const targets = inLang(targetsPath(body), page.lang);
   const period = periodName(getPeriod(picture.period), page.lang);
   return html`<section class="card year" aria-labelledby="nam"><h2 id="nam">${picture.total} ${t.targetsOf} ${period}</h2>${picture.theme && html`<p class="muted">${t.theme}: “${picture.theme}”</p>`}
-${blocks(picture.targets, page.lang, t.byBand, (id) => `${targets}#ct-${id}`)}${legend(picture.counts, page.lang)}<p><a href="${targets}">${t.allTargets}</a></p></section>`;
+${bandSummary(picture, page.lang, (id) => `${targets}#ct-${id}`)}<p><a href="${targets}">${t.allTargets}</a></p></section>`;
 };
 
 export const homePage = (

@@ -5,7 +5,7 @@ import type { PublicAnnouncement, PublicBody, PublicPicture } from '../../featur
 import { formatDay } from '../../kernel/format.ts';
 import { getPeriod, periodName } from '../../kernel/period.ts';
 import { previewLinks } from './article-links.ts';
-import { blocks, legend } from './band.ts';
+import { bandSummary } from './band.ts';
 import { type Html, html } from './html.ts';
 import { factPath, inLang, layout, type Page, previewBanner, targetsPath } from './layout.ts';
 import { targetsTable } from './targets-table.ts';
@@ -26,7 +26,7 @@ const targetsMain = (
   return html`<main class="home" id="noi-dung"><p class="over">${t.yearTitle}</p><h1>${titleOf(picture, page)}</h1>
 <p class="meta">${picture.theme && html`${t.theme}: “${picture.theme}” · `}${t.snapshot} ${formatDay(picture.snapshot.takenAt, lang)}</p>
 ${navigation}
-<div class="card year">${blocks(picture.targets, lang, t.byBand, (id) => `#ct-${id}`)}${legend(picture.counts, lang)}</div>
+<div class="card year">${bandSummary(picture, lang, (id) => `#ct-${id}`)}</div>
 ${targetsTable(picture, { lang, factHref })}<details class="hash"><summary>${t.technical}</summary><p>${t.figuresHash} (SHA-256): <code>${picture.snapshot.hash}</code></p></details></main>`;
 };
 

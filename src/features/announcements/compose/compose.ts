@@ -13,7 +13,7 @@ import { countBlocks } from './counts.ts';
 import { earlierParts } from './earlier-parts.ts';
 import { type NextYear, nextSection } from './next-year.ts';
 import { decisionItems, openingBlocks } from './opening.ts';
-import { resolutionName } from './resolution-name.ts';
+import { resolutionName, withPartOfYear } from './resolution-name.ts';
 import { createResultWriter, type ResultWriter, writeAreas } from './result-writer.ts';
 import { shortcomingsSection } from './shortcomings.ts';
 
@@ -46,7 +46,7 @@ const resultsSection = (
   facts: ReadonlyMap<string, Fact>,
   subject: string,
 ): Section => ({
-  heading: `${RESULTS_OF} ${subject}`,
+  heading: `${RESULTS_OF} ${withPartOfYear(subject, snapshot)}`,
   blocks: [
     ...countBlocks(snapshot, facts),
     todo(PROMPTS.overall),

@@ -9,6 +9,7 @@ import {
   measuredRows,
   type ScorecardRow,
   type SnapshotContent,
+  showsProgress,
   statedKey,
 } from '../../assessments/index.ts';
 import { countSubjectId, findCountSubject } from '../../document-figures/index.ts';
@@ -43,6 +44,7 @@ export const countsToWrite = ({ rows, counts }: SnapshotContent): CountsToWrite 
 
 /** Counts by band with the total, each bound to its fact. */
 export const countsRuns = (snapshot: SnapshotContent, facts: ReadonlyMap<string, Fact>): Run[] => {
+  if (showsProgress(snapshot)) return [];
   const written = writeCounts(countsToWrite(snapshot), {
     subject: `${RESULTS_OF} ${resolutionName(snapshot)}`,
   });
@@ -88,15 +90,23 @@ const chooseOneList = (counts: readonly YearResult[]): YearResult[] => {
   return [...alike, ...exceeded].sort((a, b) => rankOf(a) - rankOf(b));
 };
 
-const listCounts = ({ results, rows }: SnapshotContent): YearResult[] =>
-  chooseOneList(
-    results.filter(
+/** A target can be met early, but none is missed before the year ends: "dưới 50% kế hoạch" is progress. */
+const listStatable = (snapshot: SnapshotContent): readonly YearResult[] =>
+  showsProgress(snapshot)
+    ? snapshot.results.filter((one) => bandOf(one) === 'met_or_exceeded' || bandOf(one) === 'exceeded')
+    : snapshot.results;
+
+const listCounts = (snapshot: SnapshotContent): YearResult[] => {
+  const targets = snapshot.rows.length;
+  return chooseOneList(
+    listStatable(snapshot).filter(
       (one) =>
         findCountSubject(one.subjectId)?.group === null &&
         !isOfOneArea(one) &&
-        Number(totalOf(one) ?? rows.length) >= rows.length * LEAST_COUNTED,
+        Number(totalOf(one) ?? targets) >= targets * LEAST_COUNTED,
     ),
   );
+};
 
 /** Those that are older than the count of all targets need not add up to it. */
 const listGroupCounts = (snapshot: SnapshotContent): YearResult[] => {
@@ -105,7 +115,9 @@ const listGroupCounts = (snapshot: SnapshotContent): YearResult[] => {
     !whole || one.source.documentId === whole.source.documentId || !isNewer(whole, one);
   return TARGET_GROUPS.flatMap((group) =>
     chooseOneList(
-      snapshot.results.filter((one) => findCountSubject(one.subjectId)?.group === group && isCurrent(one)),
+      listStatable(snapshot).filter(
+        (one) => findCountSubject(one.subjectId)?.group === group && isCurrent(one),
+      ),
     ),
   );
 };
@@ -194,8 +206,7 @@ export const countReminders = (snapshot: SnapshotContent): Block[] => [
   ...listCounts(snapshot)
     .slice(0, 1)
     .flatMap((count) => rivalReminder(count.name, count)),
-  ...differingCounts(snapshot),
-  ...missingFigures(snapshot),
+  ...(showsProgress(snapshot) ? [] : [...differingCounts(snapshot), ...missingFigures(snapshot)]),
 ];
 
 export const countBlocks = (snapshot: SnapshotContent, facts: ReadonlyMap<string, Fact>): Block[] => [

@@ -52,6 +52,7 @@ const repeatsPlan = (row: Row, result: YearResult | undefined): boolean => {
 
 export const disputedRatings = ({ rows, results }: SnapshotContent): Block[] =>
   measuredRows(rows).flatMap((row) => {
+    if (row.planPeriod) return [];
     const name = `“${row.name.vi}”: bảng chỉ tiêu`;
     if (row.band === 'no_data') {
       const share = findShareOnly(row, results);

@@ -5,7 +5,12 @@ import { formatDecimal, upperFirst } from '../../../kernel/format.ts';
 import { convertMeasure } from '../../../kernel/measure.ts';
 import type { YearResult } from '../../../kernel/stated.ts';
 import { isYesNo } from '../../../kernel/yes-no.ts';
-import { lowerFirst, type MeasureToWrite, type RelationToWrite } from '../../../prose/write/index.ts';
+import {
+  lowerFirst,
+  type MeasureToWrite,
+  PLAN_OF_YEAR,
+  type RelationToWrite,
+} from '../../../prose/write/index.ts';
 import {
   type Fact,
   type factKey,
@@ -46,6 +51,9 @@ const basisOf = (baseline: Baseline): Pick<RelationToWrite, 'basis' | 'basisEn'>
   if (baseline.label) return { basis: baseline.label, basisEn: baseline.label };
   return baseline.name === 'revised' ? { basis: 'kế hoạch điều chỉnh', basisEn: 'the revised plan' } : {};
 };
+
+const planOfYear = ({ planPeriod }: ScorecardRow): Pick<RelationToWrite, 'basis' | 'basisEn'> =>
+  planPeriod?.length === 4 ? { basis: PLAN_OF_YEAR, basisEn: 'the plan for the year' } : {};
 
 type Named = { relation: RelationToWrite; key: Parameters<typeof factKey>[0] };
 export const keyed = (targetId: string, part: Fact['part'], baseline: BaselineName | null): Named['key'] => ({
@@ -115,15 +123,23 @@ const relationOf = (row: ScorecardRow, baseline: Baseline, result?: YearResult):
       (Number(value) === 100 || (isRough(result) && result?.approx != null && result.qualifier !== '>'))
     );
   if (baseline.name === 'plan' && statesBetterShare(row, result)) return null;
+  const ofYear = baseline.name === 'plan' && planOfYear(row);
   if (score !== null && isShare && SCORES_ARE_SHARES.has(row.method))
     return {
-      relation: { ...shareOf(row, baseline.name, score, result), ...basisOf(baseline) },
+      relation: { ...ofYear, ...shareOf(row, baseline.name, score, result), ...basisOf(baseline) },
       key: keyed(row.targetId, 'attainment', baseline.name),
     };
   const plan = range ?? (value === null ? null : { value });
   if (!plan || !baseline.isRating) return null;
   return {
-    relation: { type: 'plan_value', ...plan, unit, ...basisOf(baseline), approx: boundOf(row, baseline) },
+    relation: {
+      type: 'plan_value',
+      ...plan,
+      unit,
+      ...ofYear,
+      ...basisOf(baseline),
+      approx: boundOf(row, baseline),
+    },
     key: keyed(row.targetId, 'plan', baseline.name),
   };
 };
@@ -279,7 +295,7 @@ export const resultToWrite = (row: ScorecardRow, stated?: YearResult): MeasureTo
     value: result.value,
     kind: result.kind === 'estimate' || result.vintage === 'estimate' ? 'estimate' : 'actual',
     period: row.period,
-    met: row.band === 'met_or_exceeded',
+    met: row.planPeriod ? undefined : row.band === 'met_or_exceeded',
   } as const;
   if (isYesNo(indicator.unit))
     return { ...basic, indicator: row.name.vi, unit: indicator.unit, relations: [] };

@@ -1,7 +1,7 @@
 // The name of the year's resolution inside a sentence, whatever the form of its title.
 import { upperFirst } from '../../../kernel/format.ts';
-import { getPeriod, periodName } from '../../../kernel/period.ts';
-import type { SnapshotContent } from '../../assessments/index.ts';
+import { getPeriod, partName, periodName } from '../../../kernel/period.ts';
+import { type SnapshotContent, showsProgress } from '../../assessments/index.ts';
 
 const VOWEL = /[AEIOUY]/u;
 const ABBREVIATED = /^(?:QPAN|ANQP|ANTT|UBND)$/;
@@ -57,8 +57,13 @@ export const resolutionName = ({
         .replace(PLACE_IN_CAPITALS, '')
         .replace(/^(?:V\/v|Thông qua) /iu, 'về '),
     );
-  if (!title) return `Nghị quyết ${periodName(getPeriod(period))}`;
+  const year = periodName(getPeriod(period.replace(/-.*/, '')));
+  if (!title) return `Nghị quyết ${year}`;
   if (/^(?:về|của|lãnh đạo|phương hướng)\s/iu.test(title))
     return `Nghị quyết ${title.replace(/^./u, (letter) => letter.toLowerCase())}`;
-  return NAMES_ITSELF.test(title) ? upperFirst(title) : `các chỉ tiêu ${periodName(getPeriod(period))}`;
+  return NAMES_ITSELF.test(title) ? upperFirst(title) : `các chỉ tiêu ${year}`;
 };
+
+/** The sentences of a draft do not repeat its period, so its title and heading name a part of the year. */
+export const withPartOfYear = (subject: string, snapshot: SnapshotContent): string =>
+  showsProgress(snapshot) ? `${subject} trong ${partName(getPeriod(snapshot.period))}` : subject;

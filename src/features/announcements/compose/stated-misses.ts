@@ -151,7 +151,7 @@ const RATED_OTHERWISE: Partial<Record<ScorecardRow['band'], string>> = {
 /** A declared rating is the office's decision. */
 const listDisputed = ({ rows, period }: Scorecard, reports: readonly PeriodReport[]): Miss[] => {
   const misses = findMisses(measuredRows(rows), reports, period.slice(0, 4));
-  return measuredRows(rows.filter(({ declared }) => !declared))
+  return measuredRows(rows.filter(({ declared, planPeriod }) => !declared && !planPeriod))
     .filter(({ band }) => band in RATED_OTHERWISE)
     .flatMap(({ targetId }) => misses.find(({ row }) => row.targetId === targetId) ?? [])
     .filter((miss) => miss.row.band === 'no_data' || !isOverruled(miss, reports));

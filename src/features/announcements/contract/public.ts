@@ -59,6 +59,8 @@ export type PublicTarget = z.output<typeof PublicTarget>;
 
 export const PublicPicture = z.object({
   period: PeriodCode,
+  /** The results are those of a part of the year, beside the plans of the whole year. No target is rated. */
+  isProgress: z.boolean().optional(),
   theme: z.string().nullable(),
   resolution: z.string().nullable(),
   snapshot: PublicSnapshot,

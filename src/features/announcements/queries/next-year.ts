@@ -11,13 +11,17 @@ export const findNextResolution = async ({ db }: Context, period: string) => {
   );
 };
 
+/** A review of up to nine months does not announce the next year. */
+const LAST_MONTH_OF_REVIEW = 9;
+
 /** The targets of the following year are frozen too, so that their numbers can be resolved. */
 export const freezeNextYear = async (
   ctx: Context,
   period: string,
   conferenceDays: readonly string[] = [],
 ): Promise<NextYear | null> => {
-  const head = await findNextResolution(ctx, period);
+  const { kind, toMonth } = getPeriod(period);
+  const head = (kind === 'span' || toMonth > LAST_MONTH_OF_REVIEW) && (await findNextResolution(ctx, period));
   if (!head) return null;
   const resolution = await readResolution(ctx, head.id);
   const reason = `Chỉ tiêu năm ${head.period} nêu trong thông báo`;

@@ -8,6 +8,7 @@ import {
   partRows,
   type ScorecardRow,
   type SnapshotContent,
+  showsProgress,
   tableName,
 } from '../../assessments/index.ts';
 import { factText } from '../compose/fact-text.ts';
@@ -71,6 +72,7 @@ export const pictureOf = ({ id, hash, content }: Frozen): PublicPicture => {
     facts.get(factKey({ targetId: null, part, baseline: null, band }))?.id ?? null;
   return {
     period: content.period,
+    ...(showsProgress(content) && { isProgress: true }),
     theme: content.resolution?.theme ?? null,
     resolution: content.resolution?.title ?? null,
     snapshot: { id, period: content.period, takenAt: content.takenAt, hash, reason: content.reason },

@@ -1,6 +1,12 @@
 import { mustGet } from '../../../kernel/must-get.ts';
 import type { Context } from '../../../store/context.ts';
-import { type Fact, getSnapshotContent, successorsIn, takeSnapshot } from '../../assessments/index.ts';
+import {
+  buildSnapshot,
+  type Fact,
+  getSnapshotContent,
+  storeSnapshot,
+  successorsIn,
+} from '../../assessments/index.ts';
 import type { Verb } from '../../slice.ts';
 import { retext } from '../compose/retext.ts';
 import type { contract } from '../contract.ts';
@@ -19,12 +25,13 @@ const freezeToday = async (
   const next = new Map<string, { fact: Fact; snapshotId: string; total: string | null }>();
   for (const oldId of new Set(facts.map((known) => known.snapshotId))) {
     const old = await getSnapshotContent(ctx, oldId);
-    const head = await takeSnapshot(ctx, {
-      period: old.period,
-      resolutionId: old.resolution?.id ?? null,
-      reason: `Cập nhật số liệu: ${title}`.slice(0, 300),
-    });
-    const now = await getSnapshotContent(ctx, head.id);
+    const reason = `Cập nhật số liệu: ${title}`.slice(0, 300);
+    const now = await buildSnapshot(
+      ctx,
+      { period: old.period, resolutionId: old.resolution?.id ?? null, reason },
+      old,
+    );
+    const head = await storeSnapshot(ctx, now);
     const successorOf = successorsIn(now);
     const total = String(now.rows.length);
     for (const { fact, snapshotId } of facts) {

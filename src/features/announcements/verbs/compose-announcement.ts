@@ -9,7 +9,7 @@ import { countHeldReviews } from '../../self-reviews/index.ts';
 import type { Verb } from '../../slice.ts';
 import { composeContent } from '../compose/compose.ts';
 import { titleOf } from '../compose/opening.ts';
-import { resolutionName } from '../compose/resolution-name.ts';
+import { resolutionName, withPartOfYear } from '../compose/resolution-name.ts';
 import type { contract } from '../contract.ts';
 import { freezeNextYear } from '../queries/next-year.ts';
 import { officialFor } from '../queries/official-fields.ts';
@@ -75,7 +75,11 @@ export const composeAnnouncement: Verb<typeof contract.composeAnnouncement> = as
   const next = await freezeNextYear(ctx, snapshot.period, conference?.days);
   const reports = await listUnrestrictedReports(ctx, snapshot.period);
   const selfReviews = conference ? await countHeldReviews(ctx.db, conference.id) : 0;
-  const named = title || (conference ? titleOf(conference) : `${RESULTS_OF} ${resolutionName(snapshot)}`);
+  const named =
+    title ||
+    (conference
+      ? titleOf(conference)
+      : `${RESULTS_OF} ${withPartOfYear(resolutionName(snapshot), snapshot)}`);
   const official = await officialFor(ctx, named.charAt(0).toLocaleLowerCase('vi') + named.slice(1));
   const id = newId();
   await ctx.db

@@ -48,11 +48,15 @@ const loadFactsOfPeriod = async (
 const prepareUpdate = async (ctx: Context, row: AnnouncementRow) => {
   const frozen = await getSnapshotContent(ctx, row.snapshot_id);
   if (!frozen.resolution) return null;
-  const current = await buildSnapshot(ctx, {
-    period: frozen.period,
-    resolutionId: await getLastAmendmentId(ctx, frozen.resolution.id),
-    reason: `Cập nhật số liệu: ${row.title}`.slice(0, 300),
-  });
+  const current = await buildSnapshot(
+    ctx,
+    {
+      period: frozen.period,
+      resolutionId: await getLastAmendmentId(ctx, frozen.resolution.id),
+      reason: `Cập nhật số liệu: ${row.title}`.slice(0, 300),
+    },
+    frozen,
+  );
   if (isUnchanged(frozen, current)) return null;
   const content = contentOf(row);
   const updated = updateContent(content, {

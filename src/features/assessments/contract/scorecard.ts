@@ -105,6 +105,8 @@ const rowShape = {
   indicator: IndicatorRef.nullable(),
   unit: UnitRef,
   period: PeriodCode,
+  /** In a snapshot of a part of the year: the period of the plans. The result is that of `period`, and is not rated. */
+  planPeriod: PeriodCode.optional(),
   area: z.enum(AREAS),
   operator: z.enum(OPERATORS),
   method: z.enum(METHODS),

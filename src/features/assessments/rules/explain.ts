@@ -94,6 +94,7 @@ export const explain = {
   part,
   parts,
   partsMissing,
+  progress: (): Words => ({ vi: 'xếp loại khi hết năm', en: 'rated when the year has ended' }),
   justBelow: (value: Decimal): Words => ({
     vi: `văn bản nêu chưa tới ${show(value.abs(), 'vi')}, là mức kế hoạch: chưa đạt, chưa có số chính xác`,
     en: `the document states less than the planned ${show(value.abs(), 'en')}: not met, exact figure unknown`,

@@ -6,6 +6,7 @@ import { convertMeasure } from '../../../kernel/measure.ts';
 import type { YearResult } from '../../../kernel/stated.ts';
 import type { Fact, ScorecardRow, SnapshotContent } from '../contract.ts';
 import { measuredRows } from './measured-rows.ts';
+import { showsProgress } from './progress.ts';
 import { statedFacts, withSecond } from './stated-facts.ts';
 
 type Row = ScorecardRow | ScorecardRow['parts'][number];
@@ -42,6 +43,7 @@ const origin = (row: Row): Draft => ({
 const planOf = (row: Row, baseline: Row['baselines'][number]): Draft => ({
   ...origin(row),
   part: 'plan',
+  period: row.planPeriod ?? row.period,
   baseline: baseline.name,
   value: baseline.value ?? baseline.valueMin ?? baseline.valueMax,
   kind: null,
@@ -85,7 +87,9 @@ const factsOfRow = (row: Row, band: Band): Draft[] => {
           },
         ]
       : []),
-    { ...from, part: 'band', band, unit: null, illustrative: row.illustrative },
+    ...(row.planPeriod
+      ? []
+      : [{ ...from, part: 'band' as const, band, unit: null, illustrative: row.illustrative }]),
   ];
 };
 
@@ -123,7 +127,7 @@ export const factsOf = (content: Omit<SnapshotContent, 'facts'>, newId: () => st
   };
   return [
     counted('total', null, content.rows.length),
-    ...content.counts.map(({ band, count }) => counted('count', band, count)),
+    ...(showsProgress(content) ? [] : content.counts).map(({ band, count }) => counted('count', band, count)),
     ...content.rows.flatMap((row) => [
       ...factsOfRow(row, row.band),
       ...row.parts.flatMap((part) => factsOfRow(part, part.computedBand)),

@@ -11,13 +11,16 @@ import {
 import type { Words } from '../../../kernel/problem.ts';
 import { type Edge, placeInBand } from './bands.ts';
 import { explain } from './explain.ts';
+import { hasShareOfPlan } from './progress.ts';
 import { type Outcome, type Plan, type Reported, type Rule, scoreAllOf, scoreTarget } from './score.ts';
 
 export type Ratable = {
   operator: Operator;
   method: Method;
   params: Rule['params'];
-  indicator: { direction: Direction } | null;
+  indicator: { direction: Direction; unit?: string } | null;
+  period?: string;
+  planPeriod?: string | undefined;
   baselines: readonly (Plan & { id: string; isRating: boolean })[];
   /** A result for part of a period is shown, but not compared with the plan of the whole period. */
   result: (Reported & { madeOf: MadeOf | null; owing: number }) | null;
@@ -32,10 +35,27 @@ const notScored = (explanation: Words): Outcome => ({
   explanation,
 });
 
+const ruleOf = (target: Ratable): Rule => ({ ...target, direction: target.indicator?.direction ?? 'none' });
+
+const measureProgress = (target: Ratable): Rated => {
+  const { result, indicator, baselines } = target;
+  const rating = notScored(explain.progress());
+  const hasShare =
+    result && !isPartial(result) && hasShareOfPlan(target, { ...target, unit: indicator?.unit ?? '' });
+  const attainments = new Map(
+    baselines.map((baseline) => [
+      baseline.id,
+      hasShare ? { ...rating, score: scoreTarget(ruleOf(target), baseline, result).score } : rating,
+    ]),
+  );
+  return { attainments, rating, computedBand: 'no_data' };
+};
+
 const rate = (target: Ratable, edges: readonly Edge[]): Rated => {
+  if (target.planPeriod) return measureProgress(target);
   const { result } = target;
   const part = result && isPartial(result) ? explain.part(result) : null;
-  const rule: Rule = { ...target, direction: target.indicator?.direction ?? 'none' };
+  const rule = ruleOf(target);
   const attainments = new Map(
     target.baselines.map((baseline) => [
       baseline.id,
@@ -54,7 +74,7 @@ export const rateWhole = (
   edges: readonly Edge[],
 ): Rated & { parts: Rated[] } => {
   const parts = target.parts.map((part) => rate(part, edges));
-  if (target.operator !== 'all_of') return { ...rate(target, edges), parts };
+  if (target.operator !== 'all_of' || target.planPeriod) return { ...rate(target, edges), parts };
   const rating = scoreAllOf(parts.map((part) => part.rating));
   return { attainments: new Map(), rating, computedBand: placeInBand(rating, edges), parts };
 };

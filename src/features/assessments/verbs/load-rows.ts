@@ -20,10 +20,10 @@ import {
 import { nameOfTarget, type Target } from '../../resolutions/index.ts';
 import type { Scheme, ScorecardRow } from '../contract.ts';
 import { listDeclared } from '../queries/declared.ts';
-import { changeOnYear, type Rated, rateWhole, roundMade } from '../rules.ts';
+import { changeOnYear, type Rated, rateWhole, roundMade, showsProgress } from '../rules.ts';
 
 type Of = Pick<Context, 'db' | 'body'>;
-type Part = Omit<Target, 'parts'>;
+type Part = Omit<Target, 'parts'> & { planPeriod?: string | undefined };
 type PartRow = ScorecardRow['parts'][number];
 
 /** With the number of child units that have not reported yet. */
@@ -38,7 +38,9 @@ export type Figures = {
 };
 type Figure = NonNullable<PartRow['result']> & Pick<Value, 'stated'>;
 
-const everyPart = (targets: readonly Target[]): Part[] =>
+type Whole = Part & { parts: Part[] };
+
+const everyPart = (targets: readonly Whole[]): Part[] =>
   targets.flatMap((target) => [target, ...target.parts]);
 
 /** A year whose figure was withdrawn, or is still to come, shows its months so far. A note on it stays in view. */
@@ -54,8 +56,12 @@ const withoutPending = (values: readonly Value[], years: readonly EffectiveValue
   );
 };
 
+const withYearBefore = (parts: readonly Part[]): string[] => [
+  ...new Set(parts.flatMap(({ period }) => [period, samePeriodBefore(getPeriod(period)).code])),
+];
+
 /** The figures of the targets, and of the growth rates that belong to them. */
-const loadFigures = async ({ db, body }: Of, targets: readonly Target[]): Promise<Figures> => {
+const loadFigures = async ({ db, body }: Of, targets: readonly Whole[]): Promise<Figures> => {
   const parts = everyPart(targets);
   const wanted = new Set(parts.flatMap((part) => part.indicator?.id ?? []));
   // The whole catalogue, which is small compared with the figures, because only it relates growth rates to levels.
@@ -71,6 +77,8 @@ const loadFigures = async ({ db, body }: Of, targets: readonly Target[]): Promis
     ...cells,
     hierarchyId: MAIN_HIERARCHY,
     partsOfYears: true,
+    // Without a list, only years are computed from shorter periods.
+    ...(showsProgress({ rows: parts }) && { periods: withYearBefore(parts) }),
   });
   const values = withoutPending(await listBestValues(db, cells), yearValues);
   const bySeries = new Map<string, Value[]>();
@@ -188,6 +196,7 @@ const toRow = (part: Part, rated: Rated, figures: Figures): PartRow => {
     indicator: part.indicator,
     unit: part.unit,
     period: part.period,
+    ...(part.planPeriod && { planPeriod: part.planPeriod }),
     area: part.area,
     operator: part.operator,
     method: part.method,
@@ -206,7 +215,7 @@ const toRow = (part: Part, rated: Rated, figures: Figures): PartRow => {
   };
 };
 
-const trendOf = (target: Target, figures: Figures): ScorecardRow['trend'] => {
+const trendOf = (target: Part, figures: Figures): ScorecardRow['trend'] => {
   if (!target.indicator) return [];
   const { kind } = getPeriod(target.period);
   const { decimals } = target.indicator;
@@ -222,13 +231,13 @@ const trendOf = (target: Target, figures: Figures): ScorecardRow['trend'] => {
 
 export const loadRows = async (
   ctx: Of,
-  targets: readonly Target[],
+  targets: readonly Whole[],
   scheme: Pick<Scheme, 'edges'>,
 ): Promise<{ rows: ScorecardRow[]; figures: Figures }> => {
   const figures = await loadFigures(ctx, targets);
   const declared = await listDeclared(
     ctx.db,
-    targets.map((target) => target.id),
+    targets.flatMap(({ id, planPeriod }) => (planPeriod ? [] : id)),
   );
   const rows = targets.map((target, i): ScorecardRow => {
     const ratable = (part: Part) => ({ ...part, result: figureOf(part, figures) });

@@ -7,6 +7,7 @@ import { getSnapshotContent } from '../queries/snapshots.ts';
 import { countBands, factsOf, successorsIn } from '../rules.ts';
 import { loadScorecard } from './load-scorecard.ts';
 import { loadYearResults } from './load-year-results.ts';
+import { periodOfRows } from './take-snapshot.ts';
 
 const saysOf = (fact: Fact | undefined): string | null =>
   fact ? (fact.part === 'band' ? fact.band : fact.value) : null;
@@ -18,7 +19,7 @@ export const listChangedFacts = async (
 ): Promise<FactChange[]> => {
   const then = await getSnapshotContent(ctx, snapshotId);
   if (!then.resolution) return [];
-  const { rows } = await loadScorecard(ctx, then.resolution.id);
+  const { rows } = await loadScorecard(ctx, then.resolution.id, periodOfRows(then));
   const results = await loadYearResults(ctx, then.period, rows);
   const facts = factsOf({ ...then, rows, counts: countBands(rows), results }, newId);
   const successorOf = successorsIn({ facts, results });

@@ -7,15 +7,20 @@ import { getResolutionHead, selectResolutions } from '../../resolutions/index.ts
 import type { Verb } from '../../slice.ts';
 import { type contract, SnapshotContent } from '../contract.ts';
 import { getSnapshotHead, insertSnapshot } from '../queries/snapshots.ts';
-import { countBands, factsOf } from '../rules.ts';
+import { countBands, factsOf, showsProgress } from '../rules.ts';
 import { sealSnapshot } from '../snapshot-file.ts';
 import { currentOfYear, loadScorecard } from './load-scorecard.ts';
 import { loadYearResults } from './load-year-results.ts';
 
-/** Today's figures as a snapshot would freeze them. Stores nothing. */
+/** Older snapshots of a part of the year have the rows of the whole year, and are compared with the same. */
+export const periodOfRows = (snapshot: SnapshotContent): string | undefined =>
+  showsProgress(snapshot) ? snapshot.period : undefined;
+
+/** Today's figures as a snapshot would freeze them. Stores nothing. `before`: the snapshot that it follows. */
 export const buildSnapshot = async (
   ctx: Context,
   { period, resolutionId, reason }: InputOf<typeof contract.takeSnapshot>,
+  before?: SnapshotContent,
 ): Promise<SnapshotContent> => {
   const head = resolutionId
     ? await getResolutionHead(ctx.db, resolutionId)
@@ -25,7 +30,7 @@ export const buildSnapshot = async (
       vi: 'Năm này chưa có nghị quyết để chốt số liệu',
       en: 'There is no resolution of that year to take figures of',
     });
-  const { rows, scheme } = await loadScorecard(ctx, head.id);
+  const { rows, scheme } = await loadScorecard(ctx, head.id, before ? periodOfRows(before) : period);
   const results = await loadYearResults(ctx, period, rows);
   const actor = ctx.actor && { id: ctx.actor.personId, name: ctx.actor.name };
   const frame: Omit<SnapshotContent, 'facts'> = {

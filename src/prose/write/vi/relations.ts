@@ -17,6 +17,9 @@ import { headlineOf } from '../headline.ts';
 import type { RelationToWrite } from '../measure.ts';
 import { plain, type Run } from '../written.ts';
 
+/** The basis of a plan that stands beside the result of a part of the year. */
+export const PLAN_OF_YEAR = 'kế hoạch cả năm';
+
 const figureRuns = (place: RelationPlace, figure: Figure): Run[] => relationFigure(place, figure, 'vi');
 
 /** "cùng kỳ", "cùng kỳ năm trước", "năm 2020". */
@@ -231,10 +234,11 @@ export const relationClause = (place: RelationPlace, verbless = false): Run[] =>
     case 'plan_value': {
       const plan = { ...relation, unit: relation.unit ?? measure.unit, led: true };
       // After "giảm 8%", a bare "kế hoạch 9%" would be a planned fall.
-      const opposite = measure.change === 'by' ? 'kế hoạch giảm ' : 'kế hoạch tăng ';
-      const rise = signOf(measure) === 'fall' ? opposite : 'kế hoạch ';
+      const opposite = measure.change === 'by' ? 'giảm ' : 'tăng ';
+      const rise = signOf(measure) === 'fall' ? opposite : '';
+      const name = relation.basis === PLAN_OF_YEAR ? PLAN_OF_YEAR : 'kế hoạch';
       return [
-        plain(signOf(plan) === 'fall' ? 'kế hoạch giảm ' : rise),
+        plain(`${name} ${signOf(plan) === 'fall' ? 'giảm ' : rise}`),
         ...figureRuns(place, magnitude(plan)),
       ];
     }

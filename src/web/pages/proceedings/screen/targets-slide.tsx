@@ -1,6 +1,7 @@
 // The targets of the year as they were frozen at the opening.
 
 import { contract as assessments } from '../../../../features/assessments/contract.ts';
+import { showsProgress } from '../../../../features/assessments/rules.ts';
 import { BANDS } from '../../../../kernel/figures.ts';
 import { Band, BandGlyph } from '../../../components/band.tsx';
 import { Await } from '../../../components/states.tsx';
@@ -10,6 +11,7 @@ import { useRead } from '../../../use-endpoint.ts';
 import { words as shared } from '../../../words.ts';
 import { joinParts } from '../join-parts.ts';
 import { words } from '../words.ts';
+import { ProgressSlide } from './progress-slide.tsx';
 
 export function TargetsSlide({ snapshotId }: { snapshotId: string }) {
   const t = useWords(words);
@@ -22,12 +24,15 @@ export function TargetsSlide({ snapshotId }: { snapshotId: string }) {
         const byBand = Map.groupBy(rows, ({ band }) => band);
         const bands = BANDS.filter((band) => byBand.has(band));
         const isIllustrative = rows.some(({ illustrative }) => illustrative);
+        const label = joinParts(
+          t('targetsOf', { period: f.period(period) }),
+          isIllustrative && s('illustrative'),
+        );
+        if (showsProgress({ rows })) return <ProgressSlide label={label} rows={rows} />;
         return (
           <>
             <div className="projector-slide">
-              <div className="projector-label">
-                {joinParts(t('targetsOf', { period: f.period(period) }), isIllustrative && s('illustrative'))}
-              </div>
+              <div className="projector-label">{label}</div>
               <h2 className="projector-title">
                 {t('targetsMet', { met: byBand.get('met_or_exceeded')?.length ?? 0, all: rows.length })}
               </h2>
