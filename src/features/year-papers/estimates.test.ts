@@ -79,3 +79,23 @@ it.each([
   const { papers } = must(await world.call('nga', contract.listYearPapers, { year: Number(period) }));
   expect(papers[0]?.frame).toMatchObject({ period, isPlan: false });
 });
+
+it('takes the final result after an estimate and a total up to mid-December, without a question', async () => {
+  const world = await newWorld();
+  await adoptTargets(world, ['Thu ngân sách 4.200 tỷ đồng']);
+  const add = async (day: string, text: string) => {
+    await startReading(world, `Ngày ${day}\nBÁO CÁO\nKết quả năm 2024\n\n${text}`);
+    const { papers, questions } = must(await world.call('nga', contract.listYearPapers, { year: 2024 }));
+    expect(questions).toEqual([]);
+    const drafts = papers
+      .filter(({ status }) => status === 'draft')
+      .map(({ readingId, revision }) => ({ readingId, expectedRevision: revision }));
+    must(await world.call('nga', contract.saveYearPapers, { year: 2024, papers: drafts, adoptedOn: null }));
+  };
+  await add('7 tháng 12 năm 2024', 'Thu ngân sách năm 2024 ước đạt 4.150 tỷ đồng.');
+  await add('28 tháng 12 năm 2024', 'Đến ngày 15/12, thu ngân sách đạt 4.050 tỷ đồng.');
+  await add('25 tháng 2 năm 2025', 'Thu ngân sách năm 2024 đạt 4.410 tỷ đồng.');
+  const text = plainText((await composeDraft(world)).content);
+  expect(text).toMatch(/ngân sách (?:đạt|thực hiện) 4\.410/u);
+  expect(text).not.toContain('ước');
+});

@@ -44,6 +44,7 @@ export const judgeResult = (own: Own, known: readonly Rival[]): Outcome => {
     known.some((other) => own.kind === 'estimate' && revises(other, result) && isNewer(own, other)) ||
     (!result.isSavedLater && followsUndated(own, result));
   const actuals = known.filter(({ kind }) => kind === 'actual');
-  const mayRevise = !own.keepsKind || actuals.every((other) => revisesGrowth(own, other));
+  const mayRevise =
+    own.kind === 'estimate' && (!own.keepsKind || actuals.every((other) => revisesGrowth(own, other)));
   return mayRevise && actuals.length > 0 && actuals.every(isOutdated) ? 'revision' : 'stored';
 };

@@ -3,7 +3,9 @@
 
 import { decimal } from '../../../kernel/decimal.ts';
 import { firstOf, itemAt, mustGet } from '../../../kernel/must-get.ts';
+import { completes } from '../../../kernel/running-totals.ts';
 import {
+  datedOf,
   findWholes,
   guessIndicatorFields,
   isGrowthFigure,
@@ -137,6 +139,17 @@ const differingPairs = (papers: Papers, figures: readonly Figure[]): Pair[] => [
   ),
 ];
 
+/** A total up to mid-December is no rival of any figure once another document states the whole year. */
+const withoutCompleted = (papers: Papers, figures: readonly Figure[]): Figure[] => {
+  const dated = ({ fact, period, readingId }: Figure) =>
+    datedOf({ fact, period: period.code }, mustGet(papers, readingId).issuedOn);
+  const byCell = Map.groupBy(figures.filter(isInPlay), cellOf);
+  return figures.filter((one) => {
+    const own = dated(one);
+    return !own.countedTo || !byCell.get(cellOf(one))?.some((whole) => completes(dated(whole), own));
+  });
+};
+
 /** Saving does not by itself link a figure that contradicts an earlier one, which a third document may also state. */
 const linkDespiteOlder = (pair: Pair) =>
   pair.newer.subject && isFarApart(pair)
@@ -235,7 +248,7 @@ const decideFor = (
 /** One question for two documents, for any number of differing figures. */
 export const askTwoPapers = (papers: Papers, figures: readonly Figure[]): Drafted[] => {
   const byPapers = Map.groupBy(
-    differingPairs(papers, figures),
+    differingPairs(papers, withoutCompleted(papers, figures)),
     ({ older, newer }) => `${older.readingId}-${newer.readingId}`,
   );
   const results = groupResults(papers);
