@@ -68,6 +68,10 @@ it('fills placeholders by an input method, and shows a correction to the leader 
       ({ value }) => value === '870',
     )!;
     await call(page, readings.correctDocumentFigure, { id: wrong.id, value: '880' });
+    await page.goto('/app/readings/year?year=2023');
+    await page.getByText(/Thông báo đã công bố .* có 2 số khác/).waitFor();
+    await page.getByRole('link', { name: 'Xem và đính chính' }).click();
+    await page.waitForURL(({ pathname }) => pathname.endsWith(id));
     const { digest } = await call(page, contract.listDraftUpdates, { id });
     await call(page, contract.applyDraftUpdates, { ...(await current()), digest: digest! });
     await page.goto(`/app/announcements/${id}`);

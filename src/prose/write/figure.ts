@@ -1,9 +1,10 @@
 // One figure as runs: hedge, number, unit, bound. "trên 72 nghìn tỷ đồng", "từ 6,5 - 7%", "16% trở lên".
 import type { DecimalString } from '../../kernel/decimal.ts';
+import { englishUnit } from '../../kernel/english-units.ts';
 import { formatDecimal } from '../../kernel/format.ts';
 import type { Lang } from '../../kernel/problem.ts';
 import type { Qualifier } from '../facts.ts';
-import { englishUnit, unitAfter } from './units.ts';
+import { unitAfter } from './units.ts';
 import { type Part, plain, type Run } from './written.ts';
 
 export type Figure = {

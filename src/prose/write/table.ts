@@ -1,11 +1,12 @@
 // The table of targets of a report: number, name, unit, plan, result, share of the plan, band. Cells are runs, so
 // that its numbers are as live as those of the sentences.
+
+import { englishUnit } from '../../kernel/english-units.ts';
 import { itemAt } from '../../kernel/must-get.ts';
 import type { Lang } from '../../kernel/problem.ts';
 import type { BandToWrite } from './counts.ts';
 import { writeFigure } from './figure.ts';
 import { baseShare, type RatedMeasure } from './summary.ts';
-import { englishUnit } from './units.ts';
 import { plain, type Run } from './written.ts';
 
 export type TargetColumn = { title: string; align: 'start' | 'end' };

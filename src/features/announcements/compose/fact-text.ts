@@ -1,11 +1,12 @@
 // The description of a fact, and its number in the format of official prose.
 import { Decimal } from '../../../kernel/decimal.ts';
+import { englishUnit } from '../../../kernel/english-units.ts';
 import { BAND_WORDS, BASELINE_WORDS } from '../../../kernel/figures.ts';
 import { formatDecimal } from '../../../kernel/format.ts';
 import { unitAfterNumber } from '../../../kernel/measure-spelling.ts';
 import type { Lang, Words } from '../../../kernel/problem.ts';
 import { yesNoText } from '../../../kernel/yes-no.ts';
-import { englishUnit, unitAfter } from '../../../prose/write/units.ts';
+import { unitAfter } from '../../../prose/write/units.ts';
 import type { Fact, ScorecardRow } from '../../assessments/index.ts';
 
 /** Percentages are printed with two decimals at most; levels as they were reported. */

@@ -1,5 +1,6 @@
 // The predicate of a sentence about a measure, in English.
 
+import { englishUnit } from '../../../kernel/english-units.ts';
 import { formatDecimal } from '../../../kernel/format.ts';
 import { itemAt } from '../../../kernel/must-get.ts';
 import type { FactKind } from '../../facts.ts';
@@ -7,7 +8,7 @@ import { type Binder, magnitude, type Sign, signOf, writeFigure } from '../figur
 import { type Headline, headlineOf } from '../headline.ts';
 import type { MeasureToWrite } from '../measure.ts';
 import type { PredicateOptions } from '../style.ts';
-import { englishUnit, unitAfter } from '../units.ts';
+import { unitAfter } from '../units.ts';
 import { joinRuns, plain, type Run } from '../written.ts';
 import { englishRelation } from './relations.ts';
 

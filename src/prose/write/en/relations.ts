@@ -1,9 +1,10 @@
 // Relations of a figure to a plan, to last year or to others, in English.
+
+import { englishUnit } from '../../../kernel/english-units.ts';
 import { formatDecimal } from '../../../kernel/format.ts';
 import { parsePeriod, samePeriodBefore } from '../../../kernel/period.ts';
 import { binderOf, differenceUnit, hasNumber, POINTS, type RelationPlace, relationFigure } from '../bases.ts';
 import { type Figure, magnitude, signOf } from '../figure.ts';
-import { englishUnit } from '../units.ts';
 import { plain, type Run } from '../written.ts';
 
 const figureRuns = (place: RelationPlace, figure: Figure): Run[] => relationFigure(place, figure, 'en');

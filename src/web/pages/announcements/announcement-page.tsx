@@ -63,7 +63,7 @@ function Page({ loaded }: { loaded: Announcement }) {
     <>
       <Head work={work} onPublish={() => setOpen('publish')} />
       <ApprovalNote kind="announcement" recordId={server.id} />
-      {server.hasUnpublished && <UnsavedNote period={server.snapshot.period} />}
+      <UnsavedNote period={server.snapshot.period} />
       {server.hasUnpublished && <OverlookedNote period={server.snapshot.period} />}
       {mayWrite && <DraftUpdates work={work} />}
       {mayWrite && server.hasUnpublished && <NextYearNote work={work} />}

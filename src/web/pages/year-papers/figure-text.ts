@@ -1,17 +1,20 @@
 // Formats figures read from documents.
 
 import type { Stated } from '../../../features/year-papers/contract.ts';
+import { englishUnit } from '../../../kernel/english-units.ts';
 import { unitAfterNumber } from '../../../kernel/measure-spelling.ts';
 import type { Words } from '../../../kernel/problem.ts';
 import { yesNoText } from '../../../kernel/yes-no.ts';
 import type { Format } from '../../format.ts';
 
-const withUnit = (number: string, unit: string | null): string =>
-  unit ? `${number}${unit.startsWith('%') ? '' : ' '}${unitAfterNumber(unit)}` : number;
+const withUnit = (number: string, unit: string | null, { lang }: Format): string =>
+  unit
+    ? `${number}${unit.startsWith('%') ? '' : ' '}${(lang === 'en' ? englishUnit : unitAfterNumber)(unit)}`
+    : number;
 
 /** "12.800 tỷ đồng", "đạt". */
 export const exactText = (value: string, unit: string | null, f: Format): string =>
-  yesNoText(value, unit, f.lang) ?? withUnit(f.num(value), unit);
+  yesNoText(value, unit, f.lang) ?? withUnit(f.num(value), unit, f);
 
 const BOUNDS: Record<NonNullable<Stated['qualifier']>, Words> = {
   '>': { vi: 'trên', en: 'over' },
@@ -32,5 +35,5 @@ export const figureText = (
       ? `${f.num(valueMin)} – ${f.num(valueMax)}`
       : ((one) => (one ? f.num(one) : ''))(value ?? valueMin ?? valueMax);
   if (!number) return share ? f.pct(share) : '–';
-  return withUnit(qualifier ? `${BOUNDS[qualifier][f.lang]} ${number}` : number, unit);
+  return withUnit(qualifier ? `${BOUNDS[qualifier][f.lang]} ${number}` : number, unit, f);
 };

@@ -156,6 +156,8 @@ export const words = defineWords('yearPapers', {
     unsavedTargets: '{{count}} chỉ tiêu chưa vào nghị quyết và chưa được tính.',
     waitingResults: 'Số của {{names}} còn chờ trả lời, nên kết quả có thể đổi.',
     toUnsaved: 'Xem các văn bản',
+    publishedDiffers: 'Thông báo đã công bố “{{title}}” có {{count}} số khác với số liệu hiện tại.',
+    toPublished: 'Xem và đính chính',
     adjustments: 'Văn bản điều chỉnh {{count}} chỉ tiêu',
     adjustWhy:
       'Chỉ chọn mức đã được cấp ban hành nghị quyết thông qua. Chỉ tiêu sẽ được xếp loại theo mức mới; mức ban đầu vẫn được giữ để đối chiếu.',
@@ -350,6 +352,11 @@ export const words = defineWords('yearPapers', {
     unsavedTargets_one: '{{count}} target is not in the resolution yet and is not counted.',
     waitingResults: 'A figure of {{names}} waits for an answer, so the result may change.',
     toUnsaved: 'See the documents',
+    publishedDiffers:
+      'The published announcement “{{title}}” has {{count}} numbers that differ from today’s figures.',
+    publishedDiffers_one:
+      'The published announcement “{{title}}” has a number that differs from today’s figures.',
+    toPublished: 'Review and correct it',
     adjustments: 'Documents adjust {{count}} targets',
     adjustments_one: 'A document adjusts {{count}} target',
     adjustWhy:

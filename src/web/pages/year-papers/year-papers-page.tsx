@@ -20,6 +20,7 @@ import { CountingCard, useCombinedItems } from './counting-card.tsx';
 import { focusQuestion } from './focus-question.ts';
 import { Matrix } from './matrix.tsx';
 import { OverlookedResults } from './overlooked-results.tsx';
+import { PublishedNotes } from './published-note.tsx';
 import { Questions } from './questions.tsx';
 import { words as resolutionWords } from './resolution-words.ts';
 import { ResultFinder } from './result-finder.tsx';
@@ -125,6 +126,7 @@ function Year({ data }: { data: YearPapers }) {
         <UploadList />
         <ErrorBox error={save.error} />
         {save.data && <SavedNote saved={save.data} year={year} />}
+        <PublishedNotes year={year} />
         <RivalCard data={data} />
         {data.resolution?.status === 'draft' && !adoption && !data.rivalResolution && (
           <DraftNote id={data.resolution.id} year={year} />
