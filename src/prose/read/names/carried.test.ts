@@ -111,3 +111,15 @@ test('what a figure only illustrates is no part of its name', () => {
     'người được tạo việc làm',
   ]);
 });
+
+describe('a list of places', () => {
+  const PLACES = 'Huyện Bình Hà đạt 31.000 tấn.';
+  const FISH = 'Sản lượng thủy sản đạt 68.300 tấn; trong đó, nuôi trồng 40.100 tấn.';
+
+  test.each([
+    ['paragraph', `Sản lượng dừa đạt 11.500 tấn.\n${FISH} ${PLACES}`],
+    ['section', `1. Trồng trọt\nSản lượng dừa đạt 11.500 tấn.\n2. Thủy sản\n${FISH}\n${PLACES}`],
+  ])('is about the total of its own %s', (_, text) => {
+    expect(namesOf(text).at(-1)).toBe('Sản lượng thủy sản Huyện Bình Hà');
+  });
+});

@@ -46,6 +46,22 @@ const PRAISED =
   /(?:có|với|về) ((?:t[ỷỉ] lệ|tiến độ|tốc độ|mức|số|kết quả|sản lượng|diện tích|năng suất)(?: [A-Za-zÀ-ỹ]+){1,6}?) (?:đạt )?(?:cao|thấp|tốt|khá|lớn|chậm|nhanh)(?: nhất| hơn)?(?:,? (?:là|gồm|như)|:)/u;
 const MAX_LEAD_IN = 200;
 
+const NUMBERED_LINE = /\n(?:[IVX]+|\d+(?:\.\d+)*|[a-zđ])[.)] /gu;
+const MAX_SECTION = 4_000;
+
+const NAMED_TOTAL =
+  /^(?:tổng )?(?:sản lượng|diện tích|năng suất|giá trị|t[ỷỉ] lệ|kim ngạch|doanh thu|thu|chi|vốn) (?!của )\S/iu;
+
+/** A section or an article opens with its total. A paragraph turns to another only if it names one in full. */
+function findTopic(text: string, near: readonly Draft[], at: number): Draft | undefined {
+  const from = Math.max(0, at - MAX_SECTION);
+  const before = text.slice(from, at);
+  const section = [...before.matchAll(NUMBERED_LINE)].at(-1)?.index ?? 0;
+  const firstAfter = (offset: number) => near.find((d) => d.start > from + offset);
+  const opening = firstAfter(before.lastIndexOf('\n'));
+  return opening && NAMED_TOTAL.test(opening.indicator) ? opening : (firstAfter(section) ?? near[0]);
+}
+
 /** What a list of places is about: the figure before it that is of no place, in the same unit. */
 export function listSubject({ out, figure, shared, index, text, region, items }: Site): string | null {
   const own = figure.unit.text;
@@ -80,7 +96,9 @@ export function listSubject({ out, figure, shared, index, text, region, items }:
     return /GR?DP/u.test(grown.indicator)
       ? 'tăng trưởng GRDP'
       : grown.indicator.replace(OWNER, '').replace(/ của \p{Lu}.*$/u, '');
-  const source = open?.locality || (near.find((d) => d.sentence === index) ?? near[0])?.indicator;
+  const source =
+    open?.locality ||
+    (near.find((d) => d.sentence === index) ?? findTopic(text, near, startOf(items, 0)))?.indicator;
   return source === undefined
     ? null
     : source
