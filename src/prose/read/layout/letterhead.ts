@@ -20,7 +20,7 @@ const TIME_STAMP = /^(?:Thứ \S+|Chủ [Nn]hật|Ngày)[ ,-]+(?:Ngày )?\d\d?\/
 
 /** Buttons and counters: no letters, a telephone number, or a picture's stand-in. */
 const CONTROL =
-  /^[^A-Za-zÀ-ỹ]*$|^(?:\| )?Hotline|^(?:E-?(?:mail|MAIL)|Thư điện tử|Điện thoại|Đường dây nóng): |^(?:Logo|image banner|leftcenterrightdel|Theo dõi trên|Chia sẻ|Thống kê truy cập|Địa phương)$/u;
+  /^[^A-Za-zÀ-ỹ]*$|(?:^|\| )Hotline|\| Đường dây nóng|^(?:E-?(?:mail|MAIL)|Thư điện tử|Điện thoại|Đường dây nóng): |^(?:Logo|image banner|leftcenterrightdel|Theo dõi trên|Chia sẻ|Thống kê truy cập|Địa phương)$/u;
 
 /** "Thuộc tính | Lược đồ | Tải về". */
 const LINKS = /^[^\d|]{1,20}(?:\|[^\d|]{1,20}){2,}$/u;

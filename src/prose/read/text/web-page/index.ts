@@ -5,7 +5,14 @@ import { byStart, type Replacement, type Spanned } from '../spans.ts';
 import { findCaptions } from './captions.ts';
 import { isLabel, isShort } from './labels.ts';
 import { findTeasers, isLink } from './other-articles.ts';
-import { findAuthor, findHeadlineStop, findMenu, findRepeatedHeadline, findSiteName } from './top.ts';
+import {
+  findAuthor,
+  findBanner,
+  findHeadlineStop,
+  findMenu,
+  findRepeatedHeadline,
+  findSiteName,
+} from './top.ts';
 
 /** In characters. */
 const HEAD_LENGTH = 600;
@@ -18,13 +25,22 @@ const OFFICIAL =
 export function findPageParts(text: string): Replacement[] {
   const lines = linesOf(text).filter((line) => line.text !== '');
   const isOfficial = OFFICIAL.test(text.slice(0, HEAD_LENGTH));
-  const article = lines.filter(({ text: line }, at) => {
-    const [above, below] = [lines[at - 1]?.text, lines[at + 1]?.text];
-    return !isShort(line) || !(isLink(line, above, below) || (!isOfficial && isLabel(line, below)));
-  });
+  const labels = new Set(
+    isOfficial
+      ? []
+      : lines.filter(({ text: line }, at) => isShort(line) && isLabel(line, lines[at + 1]?.text)),
+  );
+  const banner = new Set(isOfficial ? [] : findBanner(lines));
+  const article = lines.filter(
+    (line, at) =>
+      !labels.has(line) &&
+      !banner.has(line) &&
+      !(isShort(line.text) && isLink(line.text, lines[at - 1]?.text, lines[at + 1]?.text)),
+  );
   const kept = new Set(article).difference(
     new Set([
       ...findRepeatedHeadline(article),
+      ...findTeasers(lines.filter((line) => !labels.has(line))),
       ...(isOfficial ? [] : [...findAuthor(text, article), ...findCaptions(article)]),
     ]),
   );
@@ -32,7 +48,7 @@ export function findPageParts(text: string): Replacement[] {
     kept.has(line) ? [] : { start: line.start, end: lines[at + 1]?.start ?? text.length },
   );
   return withoutOverlaps([
-    ...[findMenu, findSiteName, findHeadlineStop, findTeasers].flatMap((find) => find(text)),
+    ...[findMenu, findSiteName, findHeadlineStop].flatMap((find) => find(text)),
     ...removed,
   ]);
 }

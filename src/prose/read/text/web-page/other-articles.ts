@@ -1,18 +1,69 @@
 // The headlines of other articles in and below an article, whose figures are of other places and times.
-import type { Spanned } from '../spans.ts';
+import type { Line } from '../lines.ts';
 
-const TEASERS =
-  /^ *(?:có thể bạn quan tâm|(?:các )?(?:tin|bài)(?: viết| tức)? (?:liên quan|khác|mới(?: nhất| đăng| hơn)?|cũ hơn|đã đưa|cùng chuyên mục)) *:? *$/gimu;
-/** How far from the end of the text the heading is looked for. */
-const MOST_LENGTH = 6000;
+const HEADING =
+  /^(?:có thể bạn quan tâm|(?:các )?(?:tin|bài)(?: viết| tức)? (?:liên quan|khác|mới(?: nhất| đăng| hơn)?|cũ hơn|đã đưa|cùng chuyên mục)|cùng chuyên mục|(?:(?:tin|bài) )?(?:đọc|xem) nhiều(?: nhất)?) *:?$/iu;
+/** These also head a box between the paragraphs of an article. */
+const OF_BOX = /liên quan|quan tâm/iu;
+const SENTENCE = /[^.]\.$/u;
+const ENDS_CLAUSE = /[^.][.:;]["”)]?$/u;
+const STAMP = /^[\d /:|(),-]+$/u;
+const FIGURE = /(?<![\d.,])(?!20\d\d(?!\d))\d/u;
+const BULLET = /^[-+•] /u;
+/** In characters. */
+const LONGEST_HEADING = 40;
+const SHORTEST_HEADLINE = 30;
+const LONGEST_HEADLINE = 200;
+const LONGEST_SUMMARY = 350;
+const SHORTEST_LEAD = 60;
+const LONGEST_TAIL = 6000;
 
-/** From the heading to the end, if no sentence follows it: such a heading can also stand in the middle of an article. */
-export function findTeasers(text: string): Spanned[] {
-  const start = [...text.slice(-MOST_LENGTH).matchAll(TEASERS)][0]?.index;
-  if (start === undefined) return [];
-  const from = Math.max(0, text.length - MOST_LENGTH) + start;
-  const hasSentence = /[^.\n]\. *$/mu.test(text.slice(from));
-  return hasSentence || from < text.length - from ? [] : [{ start: from, end: text.length }];
+const isHeading = ({ text }: Line): boolean => text.length <= LONGEST_HEADING && HEADING.test(text);
+const isHeadline = ({ text }: Line): boolean =>
+  text.length <= LONGEST_HEADLINE && !text.includes('\t') && !ENDS_CLAUSE.test(text);
+
+/** Headlines and their summaries in turn. Below a box, the paragraphs and short subheadings of the article alternate too. */
+function hasSummaries(heading: Line, below: readonly Line[]): boolean {
+  const lines = below.filter(({ text }) => !STAMP.test(text));
+  const isBox = OF_BOX.test(heading.text);
+  const shortest = isBox ? SHORTEST_HEADLINE : 0;
+  return (
+    lines.length >= (isBox ? 4 : 2) &&
+    lines.every((line, at) =>
+      at % 2 === 0
+        ? isHeadline(line) && line.text.length >= shortest
+        : line.text.length <= LONGEST_SUMMARY && !line.text.includes('\t'),
+    )
+  );
+}
+
+/** Up to the first sentence. A last line without a figure can be the article's next subheading. */
+function listHeadlines(below: readonly Line[]): readonly Line[] {
+  const end = below.findIndex((line) => !isHeadline(line));
+  if (end < 0) return below;
+  const last = below[end - 1]?.text ?? '';
+  return below.slice(0, end > 1 && !FIGURE.test(last) && !BULLET.test(last) ? end - 1 : end);
+}
+
+/** Each list with its heading, and the links between the paragraphs that repeat one of its headlines. */
+export function findTeasers(lines: readonly Line[]): Line[] {
+  const headings = lines.flatMap((line, at) => (isHeading(line) ? { line, at } : []));
+  if (headings.length === 0) return [];
+  const lead = lines.findIndex(({ text }) => text.length >= SHORTEST_LEAD && ENDS_CLAUSE.test(text));
+  const lastSentence = lines.findLastIndex(({ text }) => SENTENCE.test(text));
+  const length = lines.at(-1)?.end ?? 0;
+  const teasers = headings.flatMap(({ line, at }, i) => {
+    const below = lines.slice(at + 1, headings[i + 1]?.at);
+    const isTail = at > lastSentence && length - line.start <= Math.min(line.start, LONGEST_TAIL);
+    // Above the lead, the page's own headline follows such a heading.
+    if (!isTail && (lead < 0 || at < lead)) return [];
+    return [line, ...(isTail || hasSummaries(line, below) ? below : listHeadlines(below))];
+  });
+  const listed = new Set(teasers.map(({ text }) => text.replace(BULLET, '')));
+  const body = lead < 0 ? [] : lines.slice(lead);
+  const isRepeated = (line: Line) =>
+    line.text.length >= SHORTEST_HEADLINE && isHeadline(line) && listed.has(line.text);
+  return [...teasers, ...body.filter(isRepeated)];
 }
 
 const RELATED = '(?:tin|bài)(?: viết)? liên quan';

@@ -1,6 +1,6 @@
 // What a web page shows above and beside its headline: menus, the name of the site, and the author.
 import { isProvince } from '../../../../kernel/provinces.ts';
-import type { Line } from '../lines.ts';
+import { type Line, OFFICE_LINE } from '../lines.ts';
 import type { Spanned } from '../spans.ts';
 
 const RUBRIC =
@@ -60,4 +60,29 @@ export function findAuthor(text: string, lines: readonly Line[]): Line[] {
   return head
     .slice(1, Math.max(0, lead))
     .filter(({ text: name, end }) => PERSON.test(name) && !isProvince(name) && !text.includes(name, end));
+}
+
+const CONTACT = /(?:hotline|đường dây nóng)[ :]*[\d(+][\d .()-]{7,}(?:$|[|/•–-] )/iu;
+const MENU_ROW = new RegExp(`^trang chủ(?:[^\\d.>»›]{1,40}?(?:${RUBRIC})){2}[^\\d.>»›]*$`, 'iu');
+const PORTAL = /^(?:Cổng|Trang) (?:thông tin|TTĐT)/iu;
+/** In characters. */
+const LONGEST_BANNER = 200;
+const SHORTEST_HEADLINE = 20;
+
+/**
+ * The site's menu, whatever is above it, and a line with its hotline. A date there is the day of the visit.
+ * The office behind a portal stays, because it tells whose figures the page has.
+ */
+export function findBanner(lines: readonly Line[]): Line[] {
+  const head = lines.slice(0, HEAD_LINES);
+  const lead = head.findIndex(({ text }) => text.length > LONGEST_BANNER || /\t|\.$/.test(text));
+  const top = lead < 0 ? head : head.slice(0, lead);
+  const menu = top.findLastIndex(({ text }) => MENU_ROW.test(text));
+  // Without a headline below the menu, the title of the window above it is the only one.
+  const hasHeadline =
+    top.slice(menu + 1).some(({ text }) => text.length >= SHORTEST_HEADLINE) || menu === HEAD_LINES - 1;
+  return top.filter(
+    ({ text }, at) =>
+      ((hasHeadline && at <= menu) || CONTACT.test(text)) && !PORTAL.test(text) && !OFFICE_LINE.test(text),
+  );
 }

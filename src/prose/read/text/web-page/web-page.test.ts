@@ -17,6 +17,9 @@ describe('is removed', () => {
     'https://baoanhoa.vn/kinh-te/bai-2019-1852.html',
     'Trang chủ > Kinh tế',
     'Chia sẻ\nIn bài viết',
+    'Thứ Ba, 06/01/2032 | Đường dây nóng: 0900.000.111',
+    'Hotline 0900 000 111 - Email: toasoan@baoanhoa.vn',
+    'Thứ Ba, 06/01/2032\nTiếng nói của Đảng bộ và nhân dân\nTrang chủ Thời sự Kinh tế Giáo dục Thể thao',
   ])('above the headline: %j', (line) => expect(wordsOf(inserted(0, line))).toBe(ARTICLE));
 
   test.each([
@@ -74,6 +77,16 @@ describe('stays', () => {
     (line) => expect(wordsOf(inserted(1, line))).toBe(inserted(1, line)),
   );
 
+  test('above the menu: the office behind the portal', () =>
+    expect(
+      wordsOf(inserted(0, 'Cổng thông tin điện tử huyện An Hòa\nTrang chủ Tin tức Kinh tế Xã hội')),
+    ).toContain('Cổng thông tin điện tử huyện An Hòa'));
+
+  test('a headline on a hotline', () => {
+    const headline = 'Đường dây nóng 1900.1022 nhận 4.200 phản ánh trong năm 2030';
+    expect(wordsOf(`${headline}\n${LEAD}`)).toContain(headline);
+  });
+
   test('below the label of a column: the headline', () =>
     expect(wordsOf(inserted(0, 'Tin mới'))).toContain(HEADLINE));
 
@@ -118,4 +131,41 @@ describe('a finding', () => {
       'Thích 120\nhttps://baoanhoa.vn/bai-2019-1852.html\n© 2032 Báo An Hòa\nGiấy phép số 412/GP-BTTTT cấp ngày 15/3/2021';
     expect(listed(inserted(3, footer))).toEqual([]);
   });
+});
+
+describe('a list of other articles', () => {
+  const LINKS = 'Cầu Tân Lập thông xe trước Tết Nguyên đán\nHuyện An Hòa xuất khẩu 64 triệu USD';
+  const SUMMARY = 'Chợ phiên vùng cao thu hút khách gần xa\nNăm 2030, chợ đón 41.000 lượt khách.';
+
+  test.each([
+    `Tin liên quan\n${LINKS}\n© 2032 Báo An Hòa.`,
+    `Đọc nhiều\n${LINKS}`,
+    `XEM NHIỀU NHẤT\n${LINKS}`,
+    `Cùng chuyên mục\n${SUMMARY}`,
+    `Tin liên quan\n${LINKS}\nCùng chuyên mục\n${SUMMARY}\n© 2032 Báo An Hòa.`,
+    `Tin liên quan\n${SUMMARY}\nVụ cam năm nay được mùa, được giá\n02/01/2031\nSản lượng cam đạt 900 tấn.`,
+  ])('is removed below the text: %j', (list) => expect(wordsOf(inserted(3, list))).toBe(ARTICLE));
+
+  test.each([
+    `Tin liên quan\n${LINKS}`,
+    `Đọc nhiều\n${LINKS}`,
+    'Có thể bạn quan tâm\nHuyện An Hòa xuất khẩu 64 triệu USD',
+  ])('ends where the article goes on: %j', (list) => expect(wordsOf(inserted(2, list))).toBe(ARTICLE));
+
+  test('leaves the subheading after it', () =>
+    expect(wordsOf(inserted(2, `Tin liên quan\n${LINKS}\nMục tiêu năm 2031`))).toBe(
+      inserted(2, 'Mục tiêu năm 2031'),
+    ));
+
+  test('leaves the short sections after it', () => {
+    const rest = `${ARTICLE}\nNông nghiệp\nSản lượng lúa đạt 52.000 tấn.`;
+    expect(wordsOf(rest.replace(BODY, `Tin liên quan\nHuyện An Hòa xuất khẩu 64 triệu USD\n${BODY}`))).toBe(
+      rest,
+    );
+  });
+
+  test('identifies a link between the paragraphs, but spares the headline', () =>
+    expect(
+      wordsOf(`${inserted(2, 'Huyện An Hòa xuất khẩu 64 triệu USD')}\nĐọc nhiều\n- ${HEADLINE}\n${LINKS}`),
+    ).toBe(ARTICLE));
 });
