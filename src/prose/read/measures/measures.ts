@@ -21,6 +21,7 @@ import type { Item, Sentence } from '../tokens/items.ts';
 import { readChainedShares } from './chained-shares.ts';
 import { isWithdrawn } from './corrections.ts';
 import { markDifference } from './difference.ts';
+import { followFootnotes } from './footnote-subjects.ts';
 import { addListedPlans, findListedPlans, withoutListedPlans } from './listed-plans.ts';
 import { omittedUnit } from './omitted-unit.ts';
 import { readOne } from './one-figure.ts';
@@ -52,9 +53,11 @@ export function readMeasures(
   const out: Draft[] = [];
   const shared = newShared();
   const stating = sentences.map((sentence, i) => statingItems(text, sentence, sentences[i + 1]));
+  const followFootnote = followFootnotes(text, sentences, shared, out);
   let paragraph = -1;
   let numbering: string | undefined;
   for (const [index, sentence] of sentences.entries()) {
+    const near = followFootnote(sentence);
     forgetSentence(shared);
     const form = numberingOf(text, sentence);
     // An item says nothing of the one before it, so its figures can take neither that name nor that measure.
@@ -72,25 +75,26 @@ export function readMeasures(
     }
     shared.fresh ||= sentence.paragraph !== paragraph;
     paragraph = sentence.paragraph;
-    const known = out.length;
+    const known = near.length;
     const plans = findListedPlans(sentence);
     readSentence({
       text,
       items: plans === null ? items : withoutListedPlans(items, plans),
       index,
       shared,
-      out,
+      out: near,
       used,
       cursor,
       periodAt,
     });
-    for (let i = known; i < out.length; i++) preferYearlyGrowth(out[i]);
+    for (let i = known; i < near.length; i++) preferYearlyGrowth(near[i]);
     shared.announcing = null;
-    if (out.length > known + 1) {
-      nameRespectively(text, sentence.items, out.slice(known));
-      compareRespectively(sentence.items, out.slice(known));
-      if (plans !== null) addListedPlans(out, known, plans);
+    if (near.length > known + 1) {
+      nameRespectively(text, sentence.items, near.slice(known));
+      compareRespectively(sentence.items, near.slice(known));
+      if (plans !== null) addListedPlans(near, known, plans);
     }
+    if (near !== out) out.push(...near.slice(known));
   }
   tellActorsApart(out);
   return out;
