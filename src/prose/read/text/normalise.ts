@@ -10,11 +10,12 @@ import { restoreHeadlineCase } from './headline-case.ts';
 import { restoreLines } from './lost-lines.ts';
 import { findLostVowels } from './lost-vowels.ts';
 import { findMarkdown } from './markdown.ts';
+import { findPastedFootnotes } from './pasted-footnotes.ts';
 import { findQuotedTargets } from './quoted-targets.ts';
 import { restoreDiacritics } from './restore-diacritics.ts';
 import { findReviewedTargets, type ReviewedTarget } from './reviewed-targets.ts';
 import { isRevision, listRevisionSteps } from './revisions/index.ts';
-import { findGaps } from './spacing.ts';
+import { findGaps, SHORTEST_PAGE } from './spacing.ts';
 import { byStart, countBefore, type Replacement, type Spanned } from './spans.ts';
 import { findSynonyms } from './synonyms/index.ts';
 import { findPageParts } from './web-page/index.ts';
@@ -111,8 +112,9 @@ export function reflow(source: string): MappedText & Pick<NormalText, 'pageParts
   const composed = compose(source);
   const spelled = replaceSpans(composed, findLostVowels(composed.text));
   const plain = replaceSpans(spelled, findMarkdown(spelled.text));
-  const text = restoreLines(plain.text);
-  const page = replaceSpans({ ...plain, text }, findGaps(text));
+  const noted = replaceSpans(plain, findPastedFootnotes(plain.text));
+  const text = restoreLines(noted.text);
+  const page = replaceSpans({ ...noted, text }, findGaps(text));
   const parts = findPageParts(page.text);
   return { ...replaceSpans(page, parts), pageParts: keepSpans(page, parts) };
 }
@@ -259,8 +261,6 @@ function blankPageNumbers(text: string): string {
   return changed ? lines.join('\n') : text;
 }
 
-/** Pages are longer than this many lines; numbers closer together are cells of a table. */
-const SHORTEST_PAGE = 8;
 const isAmongFigures = (lines: readonly string[], at: number): boolean =>
   lines
     .slice(Math.max(0, at - SHORTEST_PAGE), at + SHORTEST_PAGE + 1)

@@ -11,7 +11,7 @@ const COLUMNS = /[\t|]|[ \u00A0][ \u00A0]{3}/;
 const TAB_AFTER_NUMBER =
   /\t(?<=^(?:Điều \d{1,2}|\d{1,2}(?:\.\d{1,2})*|[IVX]{1,4}|[a-zđ])[.)]\t)(?=[A-Za-zÀ-ỹ][^\t]*$)/u;
 const ENDS = /[.;:!?…]["”)]?$/;
-const OPENS_ITEM = /^(?:[-–+•*]|\(?(?:\d{1,2}(?:\.\d{1,2})*|[a-zđ]|[IVX]{1,5})[.)/])\s/u;
+const OPENS_ITEM = /^(?:[-–+•*]|\[\d{1,3}\]|\(?(?:\d{1,2}(?:\.\d{1,2})*|[a-zđ]|[IVX]{1,5})[.)/])\s/u;
 /** Text copied from a web page can lose the break before a numbered item, or have a space in its place before a heading. */
 const LOST_BREAK = [
   // A single letter belongs to the marker: "b.2."
@@ -100,10 +100,34 @@ function fullLength(lines: readonly Line[]): number {
   return isColumn ? medianLength(inColumn) * FULL : Number.POSITIVE_INFINITY;
 }
 
+const PAGE_NUMBER = /^(?:[-–] ?\d{1,3} ?[-–]|(?:[Tt]rang |Page )?\d{1,3}(?: ?\/ ?\d{1,3})?)$/u;
+const CELL = /^[\d.,/ %-]{1,19}$/;
+/** Pages are longer than this many lines; numbers closer together are cells of a table. */
+export const SHORTEST_PAGE = 8;
+
+/** In wrapped text, no number is left alone on a line between a full line or the end of a sentence and further words. */
+function isPageNumber(lines: readonly Line[], at: number, full: number): boolean {
+  const [above, line, below] = [lines[at - 1], lines[at], lines[at + 1]];
+  if (!above || !line || !below || line.hasColumns || !PAGE_NUMBER.test(line.words)) return false;
+  if (/^\D/.test(line.words)) return true;
+  const near = lines.slice(Math.max(0, at - SHORTEST_PAGE), at + SHORTEST_PAGE + 1);
+  // The last page can be short.
+  if (near.at(-1) === lines.at(-1) && near.at(-1)?.words === String(Number(line.words) + 1)) near.pop();
+  return (
+    (above.words.length >= full || ENDS.test(above.words)) &&
+    near.every((other) => other === line || !CELL.test(other.words))
+  );
+}
+
 /** In the order of the text. */
 export function findGaps(text: string): Gap[] {
-  const lines = splitLines(text).filter(({ words }) => words !== '');
-  const full = fullLength(lines);
+  const typed = splitLines(text).filter(({ words }) => words !== '');
+  const full = fullLength(typed);
+  const numbers = new Set(
+    Number.isFinite(full) ? typed.filter((_, at) => isPageNumber(typed, at, full)) : [],
+  );
+  const lines = typed.filter((line) => !numbers.has(line));
+  const abovePageNumber = new Set(typed.filter((_, at) => numbers.has(typed[at + 1] as Line)));
   const gaps: Gap[] = [];
   let isJoined = false;
   let opening = 0;
@@ -129,6 +153,8 @@ export function findGaps(text: string): Gap[] {
           text: groups?.surplus ? '' : groups?.lost === undefined ? ' ' : '\n',
         });
     if (goesOn) gaps.push({ start: to, end: next.from, text: ' ' });
+    else if (next !== undefined && abovePageNumber.has(line))
+      gaps.push({ start: hasColumns ? end : to, end: next.start, text: '\n' });
     else if (to < end && next !== undefined && !text.slice(to, end).includes('\t'))
       gaps.push({ start: to, end: end + 1, text: '\n' });
     isJoined = goesOn;
