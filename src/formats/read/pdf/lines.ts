@@ -2,6 +2,8 @@
 import { raisedText } from '../raised.ts';
 import { withPlainMarker } from './bullets.ts';
 import type { Glyph } from './glyphs.ts';
+import { findGutter, NARROWEST_GUTTER } from './gutter.ts';
+import { fillBlanks, type GlyphRow } from './overprints.ts';
 
 /** `marks`: the numbers of the footnotes that it refers to, which are left out of its text. */
 export type Segment = { x1: number; x2: number; text: string; marks: string[] };
@@ -25,7 +27,13 @@ const isRaised = (glyph: Glyph, line: Base): boolean =>
 const isMark = ({ text }: Segment, glyph: Glyph): boolean =>
   !/^[([]?\d{0,2}$/.test(text) && raisedText(text, glyph.text) === '';
 
-const toSegments = (glyphs: Glyph[], line: Base, spaceGap: number, isTable: boolean): Segment[] => {
+const toSegments = (
+  glyphs: Glyph[],
+  line: Base,
+  spaceGap: number,
+  isTable: boolean,
+  gutter = -1,
+): Segment[] => {
   const segments: Segment[] = [];
   let last: Glyph | undefined;
   let mark: Glyph | undefined;
@@ -39,7 +47,9 @@ const toSegments = (glyphs: Glyph[], line: Base, spaceGap: number, isTable: bool
     if (last && last.text === glyph.text && glyph.x - last.x < glyph.size * 0.12) continue;
     const gap = last ? glyph.x - (last.x + last.width) : 0;
     const segment = segments.at(-1);
-    const widest = isTable ? CELL_GAP[spaced ? 'spaced' : 'bare'] : SEGMENT_GAP;
+    const crossesGutter = glyph.x > gutter && glyph.x - gap < gutter;
+    const inProse = crossesGutter ? NARROWEST_GUTTER : SEGMENT_GAP;
+    const widest = isTable ? CELL_GAP[spaced ? 'spaced' : 'bare'] : inProse;
     if (!segment || gap > glyph.size * widest)
       segments.push({ x1: glyph.x, x2: glyph.x + glyph.width, text: glyph.text, marks: [] });
     else if (isRaised(glyph, line) && isMark(segment, glyph)) {
@@ -78,7 +88,7 @@ const median = (values: number[]): number => values.sort((a, b) => a - b)[values
 export const toLines = (glyphs: Glyph[], isTable = false): Line[] => {
   const spaceGap =
     glyphs.length > 40 && !glyphs.some((glyph) => isBlank(glyph.text)) ? TIGHT_SPACE_GAP : SPACE_GAP;
-  const lines: { y: number; size: number; glyphs: Glyph[] }[] = [];
+  const lines: GlyphRow[] = [];
   for (const glyph of [...glyphs].sort((a, b) => a.y - b.y)) {
     const line = lines.at(-1);
     if (line && glyph.y - line.y < Math.max(line.size, glyph.size) * 0.45) {
@@ -87,9 +97,10 @@ export const toLines = (glyphs: Glyph[], isTable = false): Line[] => {
       if (glyph.size > line.size * 1.1) Object.assign(line, { y: glyph.y, size: glyph.size });
     } else lines.push({ y: glyph.y, size: glyph.size, glyphs: [glyph] });
   }
-  return lines
+  const gutter = isTable ? undefined : findGutter(lines.map((line) => line.glyphs));
+  return fillBlanks(lines)
     .map((line) => {
-      const segments = toSegments(line.glyphs, line, spaceGap, isTable);
+      const segments = toSegments(line.glyphs, line, spaceGap, isTable, gutter);
       return {
         y: line.y,
         size: median(line.glyphs.map((glyph) => glyph.size)),

@@ -8,7 +8,7 @@ import {
 } from '../../../../test/papers/make-pdf.ts';
 import { readPaper } from '../index.ts';
 import { drawnBullet } from './bullets.ts';
-import { dropSideLinks } from './side-links.ts';
+import { dropLoneLinks, dropSideLinks } from './side-links.ts';
 
 const read = async (...pages: PageSpec[]) => (await readPaper(makePdf(pages), 'a.pdf')).text.split(/\n+/);
 const stack = (texts: string[], x: number, y: number): Put[] =>
@@ -47,6 +47,57 @@ describe('paragraphs', () => {
     const title = stack([first, second], 0, 120).map((put) => ({ ...put, x: 265 - put.text.length * 3 }));
     const lines = await read({ texts: [...title, ...paragraph(LONG, 180)] });
     expect(lines.join('\n')).toBe(`${first}${gap}${second}\n${LONG}`);
+  });
+});
+
+describe('columns with a narrow gutter', () => {
+  const SECOND =
+    'Đàn bò của các xã vùng đồi tăng đều qua từng quý, nhờ người dân được vay vốn ưu đãi, chủ động trồng cỏ và tiêm phòng đúng lịch, nên không có ổ dịch nào xảy ra trong cả năm.';
+  const column = (text: string, x: number) => paragraph(`${text} ${text}`, 120, 38, x, 0);
+
+  it('are read one after the other', async () => {
+    const texts = [...column(LONG, 60), ...column(SECOND, 60 + 38 * 6 + 14)];
+    expect((await read({ texts })).join(' ')).toBe([LONG, LONG, SECOND, SECOND].join(' '));
+  });
+
+  it('keep a sentence whole that goes on in the second one', async () => {
+    const lines = column(LONG, 60);
+    const half = Math.ceil(lines.length / 2);
+    const texts = lines.map((put, i) => (i < half ? put : { ...put, x: 302, y: put.y - half * 18 }));
+    expect(await read({ texts })).toEqual([`${LONG} ${LONG}`]);
+  });
+
+  it('are not seen in a table', async () => {
+    const names = Array.from(
+      { length: 8 },
+      (_, i) => `Diện tích rau an toàn của hợp tác xã ${'ABCDEGHK'[i]}`,
+    );
+    const cells = (text: string, x: number) => stack(Array(8).fill(text), x, 120);
+    const texts = [...stack(names, 60, 120), ...cells('120', 304), ...cells('135', 340)];
+    expect(await read({ texts })).toEqual(names.map((name) => `${name}\t120\t135`));
+  });
+});
+
+describe('text that is added to a page', () => {
+  it('is left out if it is a watermark', async () => {
+    const mark = { x: 120, y: 160, text: 'BẢN NHÁP', size: 60 };
+    expect(await read({ texts: [...paragraph(LONG, 120), mark] })).toEqual([LONG]);
+  });
+
+  it('is told from a large title', async () => {
+    const title = { x: 85, y: 90, text: 'MÙA RAU', size: 40 };
+    expect(await read({ texts: [title, ...paragraph(LONG, 120)] })).toEqual([title.text, LONG]);
+  });
+
+  it.each([-7, 7])('fills the blanks of a letterhead from %i points away', async (shift) => {
+    const texts = [
+      { x: 85, y: 100, text: 'Số:      /BC-UBND' },
+      { x: 300, y: 100, text: 'An Hòa, ngày     tháng 12 năm 2031' },
+      { x: 121, y: 100 + shift, text: '214' },
+      { x: 381, y: 100 + shift, text: '19' },
+      ...paragraph(LONG, 180),
+    ];
+    expect(await read({ texts })).toEqual(['Số: 214/BC-UBND', 'An Hòa, ngày 19 tháng 12 năm 2031', LONG]);
   });
 });
 
@@ -181,6 +232,18 @@ describe('printed web pages', () => {
     const links = ys.map((y) => ({ x1: 420, x2: 560, y1: y - 11, y2: y + 3 }));
     const page = ys.flatMap((y) => [...xs.map((x) => glyph(x, y + shift)), glyph(420, y, 140)]);
     expect(dropSideLinks(page, links, 595)).toEqual(page);
+  });
+
+  it.each([
+    ['Giá rau tăng mạnh.', 'Chợ đầu mối mở cửa từ tháng 3', 'Nông dân có lãi.', false],
+    ['Huyện đã ban hành', 'Kế hoạch trồng 40 ha rau an toàn', 'Nông dân có lãi.', true],
+    ['Giá rau tăng mạnh.', 'Kế hoạch trồng 40 ha rau an toàn', 'đã được duyệt.', true],
+  ])('lose a link only where it is a paragraph: %s [%s] %s', (above, link, below, stays) => {
+    const page = [above, link, below].flatMap((line, row) =>
+      [...line].map((text, i) => ({ ...glyph(30 + i * 6, 100 + row * 20), text })),
+    );
+    const kept = dropLoneLinks(page, [{ x1: 30, x2: 30 + link.length * 6, y1: 109, y2: 123 }]);
+    expect(kept.map(({ text }) => text).join('')).toBe(above + (stays ? link : '') + below);
   });
 
   it('lose a column of links, but no links within the lines of the article', () => {

@@ -3,8 +3,9 @@
 import { findAlignedTables } from './aligned-tables.ts';
 import type { PdfPage } from './glyphs.ts';
 import { type Line, lineText, type Segment, toLines } from './lines.ts';
+import { dropWatermark } from './overprints.ts';
 import { findRuledTables } from './ruled-tables.ts';
-import { dropSideLinks } from './side-links.ts';
+import { dropLoneLinks, dropSideLinks } from './side-links.ts';
 
 /** Left and right edge of a column's lines, and the distance between them. */
 export type Column = { left: number; right: number; pitch: number; isJustified?: boolean };
@@ -161,8 +162,9 @@ const joinSegments = (line: Line): Side => ({
 });
 
 export const layOutPage = (page: PdfPage): PageItem[] => {
-  const { tables, rest } = findRuledTables(page);
-  const glyphs = dropSideLinks(rest, page.links ?? [], page.width);
+  const { tables, rest } = findRuledTables({ ...page, glyphs: dropWatermark(page.glyphs) });
+  const { links = [] } = page;
+  const glyphs = dropLoneLinks(dropSideLinks(rest, links, page.width), links);
   const linesOf = (isTable: boolean) =>
     toLines(glyphs, isTable).filter((line) => !CONTENTS_ENTRY.test(lineText(line)));
   const all = linesOf(false);

@@ -7,7 +7,7 @@ import { joinTables } from './continued-tables.ts';
 import { type Footnote, takeFootnotes } from './footnotes.ts';
 import type { PageItem, TextLine } from './page-layout.ts';
 import { setTextArea } from './text-area.ts';
-import { ENDS, flowsInto, ITEM_START } from './wrapped-lines.ts';
+import { ENDS, flowsInto, ITEM_START, turnsColumn } from './wrapped-lines.ts';
 
 export type LaidOutPage = { height: number; items: PageItem[] };
 
@@ -126,7 +126,12 @@ export const toBlocks = (pages: LaidOutPage[]): Block[] => {
         blocks.push({ kind: 'table', rows: item.rows });
         last = undefined;
       } else {
-        if (last && begin && block?.kind === 'paragraph' && flowsInto(begin, last, item, isNewPage))
+        if (
+          last &&
+          begin &&
+          block?.kind === 'paragraph' &&
+          flowsInto(begin, last, item, isNewPage || turnsColumn(last, item))
+        )
           block.text = joinLines(block.text, item.text);
         else {
           const tight =

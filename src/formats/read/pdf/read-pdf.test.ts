@@ -215,8 +215,8 @@ describe('footnotes', () => {
   });
 });
 
-it('joins a last line that holds only an abbreviation', async () => {
+it.each(['OCOP.', 'USD…', 'OCOP,…'])('joins a last line that holds only %s', async (last) => {
   const [first, second] = paragraph(LONG, 120);
-  const texts = [first, second, { x: 85, y: 156, text: 'OCOP.' }].flatMap((line) => line ?? []);
-  expect((await read([{ texts }])).text).toBe(`${first?.text} ${second?.text} OCOP.`);
+  const texts = [first, second, { x: 85, y: 156, text: last }].flatMap((line) => line ?? []);
+  expect((await read([{ texts }])).text).toBe(`${first?.text} ${second?.text} ${last}`);
 });

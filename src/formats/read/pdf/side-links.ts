@@ -1,7 +1,7 @@
-// A printed web page can have a column of links beside its article. Their headlines would mix into its lines, with
-// figures of other places and times.
+// A printed web page can have a column of links beside its article, or a link between its paragraphs. Their headlines
+// would mix into its lines, with figures of other places and times.
 import type { Glyph, Rule } from './glyphs.ts';
-import { toLines } from './lines.ts';
+import { type Line, lineText, toLines } from './lines.ts';
 
 /** Of the page's width: how far a side column reaches in from the edge. */
 const SIDE = 0.42;
@@ -57,4 +57,29 @@ export const dropSideLinks = (glyphs: Glyph[], links: readonly Rule[], width: nu
   return [...Map.groupBy(beside, ({ x1 }) => Math.round(x1)).values()]
     .filter(isColumn)
     .reduce(dropColumn, glyphs);
+};
+
+const HEADLINE = /^\p{Lu}(?:\S* ){4,}\S*[^.:;,]$/u;
+
+/** A link that is a paragraph of its own, after a sentence. The page's own headline follows none, or is larger. */
+export const dropLoneLinks = (glyphs: Glyph[], links: readonly Rule[]): Glyph[] => {
+  if (links.length === 0 || links.length > MAX_LINKS) return glyphs;
+  const lines = toLines(glyphs);
+  const linkOf = ({ y, size, segments: [only, second] }: Line) =>
+    only && !second
+      ? links.find(({ x1, x2, y1, y2 }) => y >= y1 && y <= y2 && x1 < only.x1 + size && x2 > only.x2 - size)
+      : undefined;
+  const lone = lines.flatMap((above, i) => {
+    if (!/\.["”]?$/.test(lineText(above)) || linkOf(above)) return [];
+    let end = i + 1;
+    while (end < lines.length && linkOf(lines[end] as Line)) end++;
+    const [linked, below] = [lines.slice(i + 1, end), lines[end]];
+    const isLone =
+      HEADLINE.test(linked.map(lineText).join(' ')) &&
+      linked.every(({ size }) => size <= above.size * 1.1) &&
+      below?.segments.length === 1 &&
+      /^["“]?\p{Lu}/u.test(lineText(below));
+    return isLone ? linked.flatMap((line) => linkOf(line) ?? []) : [];
+  });
+  return glyphs.filter((glyph) => !lone.some((link) => holds(link, glyph)));
 };

@@ -48,7 +48,7 @@ const continuesTitle = (a: TextLine, b: TextLine): boolean => {
 const changesCase = (a: string, b: string): boolean =>
   isCapitals(a)
     ? /\p{Ll}/u.test(b)
-    : !/\S[-/]$/.test(a) && isCapitals(b) && (ITEM_START.test(b) || !/^(?:[\d(].*|\S+)[.;)]$/u.test(b));
+    : !/\S[-/]$/.test(a) && isCapitals(b) && (ITEM_START.test(b) || !/^(?:[\d(].*|\S+)[.;)…]$/u.test(b));
 
 /** "kinh tế" + "- xã hội" and "2021" + "- 2025" are wrapped at a dash. */
 const opensItem = (begin: TextLine, a: TextLine, b: TextLine): boolean => {
@@ -56,6 +56,16 @@ const opensItem = (begin: TextLine, a: TextLine, b: TextLine): boolean => {
   if (ENDS.test(a.text) || a.text.endsWith(',')) return true;
   const isAligned = ITEM_START.test(begin.text) && Math.abs(begin.x1 - b.x1) < b.size * 0.7;
   return isAligned && (/^\S+ \p{Lu}/u.test(b.text) || b.x1 > b.column.left + b.size);
+};
+
+/** In ems. The halves of a letterhead are narrower, or unequal. */
+const NARROWEST_COLUMN = 12;
+
+/** From the foot of a column of running text to the head of the one beside it. */
+export const turnsColumn = (a: TextLine, b: TextLine): boolean => {
+  if (a.isPlain || b.isPlain || b.y >= a.y || b.column.left < a.column.right) return false;
+  const [left, right] = [a.column.right - a.column.left, b.column.right - b.column.left];
+  return left > a.size * NARROWEST_COLUMN && Math.abs(left - right) < a.size && !ENDS.test(a.text);
 };
 
 /** `begin` is the first line of the paragraph that `a` belongs to. */
