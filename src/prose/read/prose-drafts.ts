@@ -16,6 +16,7 @@ import { findConditions } from './layout/conditions.ts';
 import { readHeader } from './layout/header.ts';
 import { findOfficialVoice } from './layout/official-voice.ts';
 import { setAsidePublication } from './layout/publication-line.ts';
+import { withoutRecipients } from './layout/recipients.ts';
 import { findVerdictClauses } from './layout/verdict-clauses.ts';
 import { readMeasures } from './measures/measures.ts';
 import { refineMeasures } from './refine/index.ts';
@@ -51,7 +52,7 @@ export function draftProse(text: string, assumedYear?: number, home?: string) {
   const times = findTimes(normal.text, references);
   setAsidePublication(prose, times);
   markClosingDate(normal.text, times);
-  const sentences = fromHeadline(prose, lex(prose, references, times));
+  const sentences = withoutRecipients(prose, fromHeadline(prose, lex(prose, references, times)));
   dateIssueDay(prose, sentences, times);
   const year = documentYear(normal.text, sentences, times, assumedYear);
   completeTimes(times, year, prose, sentences);

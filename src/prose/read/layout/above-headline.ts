@@ -2,7 +2,6 @@
 // so these lines are no sentences; their date is still found among the times of the text.
 import type { Spanned } from '../text/spans.ts';
 import { isAboveHeadline } from './letterhead.ts';
-import { withoutRecipients } from './recipients.ts';
 
 const FULL_DATE = /\d\d?(?:[/.-]\d\d?[/.-]| tháng \d\d?,? (?:năm )?)\d{4}/u;
 const WORDS_OF_STAMP =
@@ -15,7 +14,7 @@ const ENDS_SENTENCE = /[.:;,]$/;
 export const isStamp = (line: string): boolean =>
   line.length <= LONGEST_STAMP && FULL_DATE.test(line) && line.replace(WORDS_OF_STAMP, '') === '';
 
-/** The sentences from the headline on, or from the start where the first lines are followed by none. Recipients are no sentences. */
+/** The sentences from the headline on, or from the start where the first lines are followed by none. */
 export function fromHeadline<T extends Spanned>(text: string, sentences: T[]): T[] {
   const lines = sentences.slice(0, MOST_LINES + 2).map(({ start, end }) => text.slice(start, end));
   const first = lines.findIndex(
@@ -25,5 +24,5 @@ export function fromHeadline<T extends Spanned>(text: string, sentences: T[]): T
   // Of two such lines without a date, the first can be the site's slogan.
   const isAlone = lines.slice(0, first).some(isStamp) || isStamp(next) || ENDS_SENTENCE.test(next);
   const isHeadline = first > 0 && isAlone && !ENDS_SENTENCE.test(line);
-  return withoutRecipients(text, isHeadline ? sentences.slice(first) : sentences);
+  return isHeadline ? sentences.slice(first) : sentences;
 }

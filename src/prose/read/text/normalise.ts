@@ -17,6 +17,7 @@ import { findReviewedTargets, type ReviewedTarget } from './reviewed-targets.ts'
 import { isRevision, listRevisionSteps } from './revisions/index.ts';
 import { findGaps, SHORTEST_PAGE } from './spacing.ts';
 import { byStart, countBefore, type Replacement, type Spanned } from './spans.ts';
+import { findStamps } from './stamps.ts';
 import { findSynonyms } from './synonyms/index.ts';
 import { findPageParts } from './web-page/index.ts';
 
@@ -112,7 +113,8 @@ export function reflow(source: string): MappedText & Pick<NormalText, 'pageParts
   const composed = compose(source);
   const spelled = replaceSpans(composed, findLostVowels(composed.text));
   const plain = replaceSpans(spelled, findMarkdown(spelled.text));
-  const noted = replaceSpans(plain, findPastedFootnotes(plain.text));
+  const unstamped = replaceSpans(plain, findStamps(plain.text));
+  const noted = replaceSpans(unstamped, findPastedFootnotes(unstamped.text));
   const text = restoreLines(noted.text);
   const page = replaceSpans({ ...noted, text }, findGaps(text));
   const parts = findPageParts(page.text);
