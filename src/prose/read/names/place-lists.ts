@@ -57,7 +57,7 @@ function findTopic(text: string, near: readonly Draft[], at: number): Draft | un
   const from = Math.max(0, at - MAX_SECTION);
   const before = text.slice(from, at);
   const section = [...before.matchAll(NUMBERED_LINE)].at(-1)?.index ?? 0;
-  const firstAfter = (offset: number) => near.find((d) => d.start > from + offset);
+  const firstAfter = (offset: number) => near.find((d) => d.start >= from + offset);
   const opening = firstAfter(before.lastIndexOf('\n'));
   return opening && NAMED_TOTAL.test(opening.indicator) ? opening : (firstAfter(section) ?? near[0]);
 }
