@@ -3,6 +3,7 @@
 import { firstOf } from '../../kernel/must-get.ts';
 import type { MeasureRelation } from '../../kernel/stated.ts';
 import type { Facts, Finding, Measure, Relation } from '../../prose/facts.ts';
+import { unwrapLines } from '../../prose/read/index.ts';
 import type { TargetDetails } from '../../prose/read/tables/plans.ts';
 import type { MeasureFact, ReviewFact, ReviewFinding, Span } from './contract.ts';
 import { issueDay } from './header.ts';
@@ -30,9 +31,19 @@ export const toPlacedMeasures = (read: Facts, text: string): MeasureFact[] =>
     .map(withinReport(read, text))
     .map(estimatedBefore(issueDay(read)));
 
+/** The rules take a line break for the end of a paragraph, but a fact quotes the text as it is stored. */
+const toListedMeasures = (read: Facts, text: string): MeasureFact[] => {
+  const unwrapped = unwrapLines(text);
+  return withTargetList(toPlacedMeasures(read, unwrapped), unwrapped).map((fact) =>
+    fact.text === unwrapped.slice(fact.start, fact.end)
+      ? { ...fact, text: text.slice(fact.start, fact.end) }
+      : fact,
+  );
+};
+
 export const toReview = (read: Facts, text: string): ReadFacts => {
   const facts: ReviewFact[] = [
-    ...withTargetList(toPlacedMeasures(read, text), text),
+    ...toListedMeasures(read, text),
     ...read.targetCounts.map(
       (count, i): ReviewFact => ({
         id: `c${i}`,

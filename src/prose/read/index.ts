@@ -37,6 +37,7 @@ export { findFootnotes } from './layout/footnotes.ts';
 export { isLetterhead } from './layout/letterhead.ts';
 export { type ReadOutput, toReadOutput } from './output/json.ts';
 export { readRemarks } from './remarks/remarks.ts';
+export { unwrapLines } from './text/spacing.ts';
 
 export type { ReadOptions };
 

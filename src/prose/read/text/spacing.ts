@@ -161,3 +161,15 @@ export function findGaps(text: string): Gap[] {
   }
   return gaps;
 }
+
+/** With spaces for the line breaks and page numbers inside its paragraphs, so that all positions stay. */
+export function unwrapLines(text: string): string {
+  const parts: string[] = [];
+  let from = 0;
+  for (const { start, end, text: meant } of findGaps(text)) {
+    if (meant !== ' ' || !text.slice(start, end).includes('\n')) continue;
+    parts.push(text.slice(from, start), ' '.repeat(end - start));
+    from = end;
+  }
+  return parts.join('') + text.slice(from);
+}

@@ -2,8 +2,8 @@
 // number and an office that are not the document's.
 import type { Replacement } from './spans.ts';
 
-const SIGNED = String.raw`Ký bởi:|Người ký:|Ký số bởi|Được ký bởi|Digitally signed by|SAO Y[;,]`;
-const OF_SIGNATURE = String.raw`(?:Email|Cơ quan|Chức vụ|Đơn vị|DN|Lý do|Reason|Location):`;
+const SIGNED = 'Ký bởi:|Người ký:|Ký số bởi|Được ký bởi|Digitally signed by|SAO Y[;,]';
+const OF_SIGNATURE = '(?:Email|Cơ quan|Chức vụ|Đơn vị|DN|Lý do|Reason|Location):';
 const SIGNED_AT = String.raw`(?:\d\d?[./-]\d\d?[./-]\d{4}|\d{4}[./-]\d\d[./-]\d\d),? \d\d?:\d\d`;
 const REST = String.raw`[^\n\t]{0,160}`;
 /** The name of the signer can wrap. Without its time, "Người ký:" is a field of a form. */
