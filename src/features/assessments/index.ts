@@ -7,6 +7,7 @@ export { findFacts, getSnapshotContent, getSnapshotHead } from './queries/snapsh
 export {
   factKey,
   factsByKey,
+  findUnusedFigure,
   hidesGrowth,
   isPlannedAsMore,
   levelName,

@@ -13,4 +13,5 @@ export * from './rules/round-made.ts';
 export * from './rules/score.ts';
 export * from './rules/successors.ts';
 export * from './rules/table-name.ts';
+export * from './rules/typed-rivals.ts';
 export * from './rules/verify.ts';

@@ -1,5 +1,7 @@
 import { getPeriod, samePeriodBefore } from '../../../kernel/period.ts';
+import { asTypedFigure } from '../../../kernel/typed-figures.ts';
 import type { Context } from '../../../store/context.ts';
+import { chooseYearResults, listFigures } from '../../document-figures/index.ts';
 import { selectValues, type Value } from '../../indicators/index.ts';
 import type { Finding, ScorecardRow } from '../contract.ts';
 import {
@@ -8,6 +10,8 @@ import {
   impliedPlanDiffers,
   statedChangeDiffers,
   twoValues,
+  typedKept,
+  typedReplaced,
 } from '../rules.ts';
 import { dropSettled } from './drop-settled.ts';
 import type { Figures } from './load-rows.ts';
@@ -41,6 +45,24 @@ const growthFindings = (subjects: readonly Subject[], figures: Figures): Finding
   });
 };
 
+/** Compares each typed result with the one that documents alone would give. */
+const typedFindings = async (
+  { db }: Pick<Context, 'db'>,
+  subjects: readonly Subject[],
+): Promise<Finding[]> => {
+  const typed = subjects.filter(({ result }) => result && asTypedFigure(result, null));
+  if (typed.length === 0) return [];
+  const subjectIds = typed.flatMap(({ indicator }) => indicator?.id ?? []);
+  const figures = await listFigures(db, { sees: 'unrestricted' }, { subjectIds });
+  return typed.flatMap((row) => {
+    const own = figures.filter(
+      (one) => one.subjectId === row.indicator?.id && one.orgUnit?.id === row.unit.id,
+    );
+    const [stated] = chooseYearResults(own, row.period, () => row.targetId);
+    return typedKept(row, stated) ?? [];
+  });
+};
+
 /** All contradictions between these rows. */
 export const findContradictions = async (
   { db }: Pick<Context, 'db'>,
@@ -59,8 +81,8 @@ export const findContradictions = async (
       })
     : [];
   const unsettled = await dropSettled({ db }, versions);
-  const own = (row: (typeof subjects)[number]): Value[] =>
-    unsettled.filter(
+  const own = (row: (typeof subjects)[number], values: readonly Value[]): Value[] =>
+    values.filter(
       (value) =>
         value.indicatorId === row.indicator.id &&
         value.unit.id === row.unit.id &&
@@ -68,10 +90,11 @@ export const findContradictions = async (
     );
   const perRow = subjects.flatMap((row) => {
     const figure = figures.best(row.indicator.id, row.unit.id, row.period);
-    const two = twoValues(row, own(row));
+    const two = typedReplaced(row, own(row, versions)) ?? twoValues(row, own(row, unsettled));
     if (!figure) return two ? [two] : [];
     const stated = statedChangeDiffers(row, figure);
     return [two, stated].filter((one) => one !== null).concat(impliedPlanDiffers(row, figure));
   });
-  return [...growthFindings(subjects, figures), ...perRow, ...declaredDiffers(rows)];
+  const typed = await typedFindings({ db }, subjects);
+  return [...growthFindings(subjects, figures), ...typed, ...perRow, ...declaredDiffers(rows)];
 };

@@ -1,11 +1,13 @@
 // Decides between a result and the other figures of its period, by the dates of their documents and not by the order of
 // saving. Saving and the preview on the page of the year both use it.
+import { decimal } from '../../../kernel/decimal.ts';
+import { convertMeasure } from '../../../kernel/measure.ts';
 import { isRoundingOf } from '../../../kernel/rounding.ts';
 import { completes } from '../../../kernel/running-totals.ts';
 import { type Dated, followsUndated, isNewer, revises, revisesGrowth, rounds } from './revisions.ts';
 import { isComputed } from './side-figures.ts';
 
-export type Rival = Dated & { note?: string | null | undefined; isSavedLater?: boolean };
+export type Rival = Dated & { note?: string | null | undefined; isSavedLater?: boolean; isTyped?: boolean };
 
 type Own = Dated & {
   /** It precedes a computed growth of any date. */
@@ -30,7 +32,14 @@ const replaces = (known: Dated, own: Dated): boolean =>
 const hasFollowed = (later: Dated, own: Dated): boolean =>
   !isNewer(own, later) && !rounds(later, own) && (later.kind === own.kind || followsUndated(later, own));
 
-export const judgeResult = (own: Own, known: readonly Rival[]): Outcome => {
+/** A document that repeats a typed figure gives it a source, whatever its date. */
+const confirms = ({ value, unit }: Dated, typed: Dated): boolean => {
+  const converted = value && unit && typed.unit ? convertMeasure(value, unit, typed.unit) : value;
+  return converted !== null && typed.value !== null && decimal(converted).eq(typed.value);
+};
+
+export const judgeResult = (own: Own, others: readonly Rival[]): Outcome => {
+  const known = others.filter((other) => !(other.isTyped && confirms(own, other)));
   const rivals = own.isStatedGrowth ? known.filter((other) => !isComputed(other)) : known;
   const isReplacedBy = (other: Rival) =>
     completes(other, own) ||

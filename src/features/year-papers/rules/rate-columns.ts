@@ -2,17 +2,26 @@
 import { decimal } from '../../../kernel/decimal.ts';
 import { isIncomplete, senseOf } from '../../../kernel/figures.ts';
 import { hedgeNote, notedSide } from '../../../kernel/hedges.ts';
+import { asTypedFigure } from '../../../kernel/typed-figures.ts';
 import { DEFAULT_EDGES, type Edge, rateWhole } from '../../assessments/rules.ts';
 import type { YearColumn } from '../contract.ts';
 import type { Column } from './columns.ts';
 import { extentIn, type Figure, isPlan, toStated } from './paper.ts';
 import { inUnit } from './same-figure.ts';
-import { type Filed, findStoredResult } from './stored-result.ts';
+import { type Filed, findOverTyped, findStoredResult } from './stored-result.ts';
 
-/** For parts of the year, the one that reaches furthest. */
-const newestOf = (figures: readonly Filed[], year: number): { figure: Filed; isWhole: boolean } | null => {
-  const whole = findStoredResult(figures.filter((one) => extentIn(one, year) === 'full'));
+/** For parts of the year, the one that reaches furthest. Null also where a typed result stays. */
+const newestOf = (
+  { row, unit }: Column,
+  figures: readonly Filed[],
+  year: number,
+): { figure: Filed; isWhole: boolean } | null => {
+  const ofYear = figures.filter((one) => extentIn(one, year) === 'full');
+  const stored = row?.result?.period === String(year) ? row.result : null;
+  const typed = stored && asTypedFigure(stored, unit);
+  const whole = typed ? findOverTyped(ofYear, typed, stored) : findStoredResult(ofYear);
   if (whole) return { figure: whole, isWhole: true };
+  if (typed) return null;
   const parts = figures.filter((one) => extentIn(one, year) === 'part' && one.period.fromMonth === 1);
   const reach = Math.max(...parts.map(({ period }) => period.toMonth));
   const part = parts.findLast(({ period }) => period.toMonth === reach) ?? figures.at(-1);
@@ -47,6 +56,7 @@ export const rateColumn = (
   { year, edges = DEFAULT_EDGES, isWaiting }: { year: number; edges?: readonly Edge[]; isWaiting: boolean },
 ): YearColumn => {
   const newest = newestOf(
+    column,
     figures.filter((one) => !isPlan(one)),
     year,
   );

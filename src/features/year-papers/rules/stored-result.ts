@@ -1,5 +1,7 @@
 // Predicts the result that saving leaves for a target, with the rules that saving applies.
 import { firstOf } from '../../../kernel/must-get.ts';
+import type { TypedFigure } from '../../../kernel/typed-figures.ts';
+import type { ScorecardRow } from '../../assessments/contract.ts';
 import {
   datedOf,
   isComputed,
@@ -18,7 +20,7 @@ import { inUnit } from './same-figure.ts';
 export type Filed = Figure & { issuedOn: string | null; isSaved: boolean };
 
 /** A target has one value of each kind. `stated`: all figures but side figures, also those that are no value. */
-type Store = { actual?: Filed; estimate?: Filed; stated: readonly Filed[] };
+type Store = { actual?: Filed; estimate?: Filed; stated: readonly Filed[]; typed?: Rival | undefined };
 
 const toRival = ({ fact, period, issuedOn }: Filed): Rival => ({
   ...datedOf({ fact, period: period.code }, issuedOn),
@@ -27,12 +29,12 @@ const toRival = ({ fact, period, issuedOn }: Filed): Rival => ({
 
 const hasNumber = ({ fact }: Filed): boolean => (fact.value ?? fact.valueMin) != null;
 
-const isUsable = (figure: Filed, { actual, estimate, stated }: Store): boolean => {
+const isUsable = (figure: Filed, { actual, estimate, stated, typed }: Store): boolean => {
   const { form } = figure;
   if (!form) return true;
   const side = { ...figure.fact, form };
   if (!stated.every((one) => yieldsToSide(toRival(one), side, toRival(figure)))) return false;
-  const known = (actual ?? estimate)?.fact;
+  const known = (actual ?? estimate)?.fact ?? typed;
   if (!known) return true;
   const value = inUnit(known.value, known.unit, side.unit);
   return (
@@ -49,7 +51,7 @@ const saveDocument = (store: Store, figures: readonly Filed[]): Store => {
   // A document's repeats of a figure change nothing.
   const stated = [...byKind.values()].map(firstOf);
   const sides = [store.actual, store.estimate].filter((one): one is Filed => one?.form !== undefined);
-  const known = [...store.stated, ...sides].map(toRival);
+  const known = [...store.stated, ...sides].map(toRival).concat(store.typed ?? []);
   const candidates = stated.length ? stated : figures.toSorted((a, b) => certaintyOf(b) - certaintyOf(a));
   const values: Omit<Store, 'stated'> = {};
   for (const figure of candidates.filter((one) => isUsable(one, store))) {
@@ -69,10 +71,32 @@ const saveDocument = (store: Store, figures: readonly Filed[]): Store => {
   return { ...store, ...values, stated: [...store.stated, ...stated] };
 };
 
+const groupByDocument = (figures: readonly Filed[]): Filed[][] => {
+  const inOrderOfSaving = figures.filter(hasNumber).sort((a, b) => Number(b.isSaved) - Number(a.isSaved));
+  return [...Map.groupBy(inOrderOfSaving, ({ readingId }) => readingId).values()];
+};
+
+/** The figure under review that takes the place of a typed result. Saving stores provisional results and estimates. */
+export const findOverTyped = (
+  figures: readonly Filed[],
+  typed: TypedFigure,
+  { kind, vintage }: Pick<NonNullable<ScorecardRow['result']>, 'kind' | 'vintage'>,
+): Filed | undefined => {
+  const saveOver = (store: Store, own: readonly Filed[]): Store => {
+    const next = saveDocument(store, own);
+    // Saved documents have already given way to the typed result.
+    if (firstOf(own).isSaved) return { ...store, stated: next.stated };
+    const isReplaced = next.actual
+      ? vintage !== 'final'
+      : next.estimate && kind === 'estimate' && vintage === 'estimate';
+    return isReplaced ? { ...next, typed: undefined } : next;
+  };
+  const last = groupByDocument(figures).reduce(saveOver, { stated: [], typed: { ...typed, isTyped: true } });
+  return last.typed ? undefined : (last.actual ?? last.estimate);
+};
+
 /** `figures`: those of the whole year, in the order of their documents. One without a number counts last. */
 export const findStoredResult = (figures: readonly Filed[]): Filed | undefined => {
-  const inOrderOfSaving = figures.filter(hasNumber).sort((a, b) => Number(b.isSaved) - Number(a.isSaved));
-  const documents = [...Map.groupBy(inOrderOfSaving, ({ readingId }) => readingId).values()];
-  const { actual, estimate } = documents.reduce(saveDocument, { stated: [] });
+  const { actual, estimate } = groupByDocument(figures).reduce(saveDocument, { stated: [] });
   return actual ?? estimate ?? figures.at(-1);
 };

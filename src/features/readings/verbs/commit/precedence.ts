@@ -1,23 +1,25 @@
 // Chooses which results of a document become values, given those already stored for the same period.
 import type { Vintage } from '../../../../kernel/figures.ts';
 import { REVISION_NOTE } from '../../../../kernel/hedges.ts';
+import { firstOf } from '../../../../kernel/must-get.ts';
+import { asTypedFigure } from '../../../../kernel/typed-figures.ts';
 import type { Context } from '../../../../store/context.ts';
 import { listFigures } from '../../../document-figures/index.ts';
 import { SEES_ALL } from '../../../documents/index.ts';
-import { selectValues } from '../../../indicators/index.ts';
+import { compareStanding, selectValues } from '../../../indicators/index.ts';
 import { listDocumentDates } from '../../queries/saved-documents.ts';
-import { type Dated, datedOf, isComputed, isGrowthFigure, judgeResult } from '../../rules.ts';
+import { datedOf, isComputed, isGrowthFigure, judgeResult, type Rival } from '../../rules.ts';
 import type { Linked } from './subjects.ts';
 import { type FigureToStore, toStore } from './values.ts';
 
-type Known = Dated & { cell: string; savedAt: string; note?: string | null };
+type Known = Rival & { cell: string; savedAt: string };
 /** With what a side figure adds. */
 type Result = Linked & { note?: string | undefined; keepsKind?: boolean };
 
 /** `savedAt`: of a document that is saved already. */
 export type Saving = { documentId: string; issuedOn: string | null; vintage: Vintage; savedAt?: string };
 
-/** The figures of the results' indicators, and the values that other documents give them as side figures. */
+/** The figures of the results' indicators, the values that other documents give them as side figures, and typed ones. */
 const listKnown = async (
   { db }: Context,
   results: readonly Result[],
@@ -31,7 +33,16 @@ const listKnown = async (
     .map((one) => ({ ...one, cell: [one.subjectId, one.orgUnit?.id, one.period].join() }));
   const stated = new Set(figures.map(({ cell, source }) => cell + source.documentId));
   const periods = [...new Set(results.map(({ period }) => period))];
-  const sides = (await selectValues(db, { indicatorIds: ids, periods })).flatMap((one) => {
+  const values = await selectValues(db, { indicatorIds: ids, periods });
+  const typed = [...Map.groupBy(values, (one) => [one.indicatorId, one.unit.id, one.period].join())].flatMap(
+    ([cell, ofCell]) => {
+      // One that another value outranks is not in use, so it keeps no figure out.
+      const best = firstOf(ofCell.toSorted(compareStanding));
+      const figure = asTypedFigure(best, units.get(best.indicatorId) ?? null);
+      return figure ? [{ ...figure, cell, isTyped: true }] : [];
+    },
+  );
+  const sides = values.flatMap((one) => {
     const { indicatorId, period, kind, value, source, note } = one;
     const cell = [indicatorId, one.unit.id, period].join();
     if (value === null || source?.start == null || (kind !== 'actual' && kind !== 'estimate')) return [];
@@ -44,6 +55,7 @@ const listKnown = async (
   );
   return [
     ...figures,
+    ...typed,
     ...sides.flatMap((one) => {
       const own = dates.get(one.source.documentId);
       return own ? [{ ...one, ...own, qualifier: null, approx: null }] : [];
