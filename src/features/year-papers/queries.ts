@@ -35,6 +35,26 @@ export const listPaperHeads = async (db: Kysely<Database>): Promise<PaperHead[]>
   return withYears(heads);
 };
 
+/** The targets whose figures saving cannot change, because their report was submitted or accepted. */
+export const listLockedTargetIds = async (
+  db: Kysely<Database>,
+  year: number,
+): Promise<Set<string | null>> => {
+  const rows = await db
+    .selectFrom('value_lock as lock')
+    .innerJoin('target', (join) =>
+      join
+        .onRef('target.body_id', '=', 'lock.body_id')
+        .onRef('target.indicator_id', '=', 'lock.indicator_id')
+        .onRef('target.unit_id', '=', 'lock.unit_id')
+        .onRef('target.period', '=', 'lock.period'),
+    )
+    .select('target.id')
+    .where('lock.period', '=', String(year))
+    .execute();
+  return new Set(rows.map(({ id }) => id));
+};
+
 export const getBodyKind = async ({ db, body }: Context): Promise<string> =>
   (await db.selectFrom('body').select('kind').where('id', '=', body.id).executeTakeFirstOrThrow()).kind;
 

@@ -1,11 +1,13 @@
 // A figure that a person typed, and a document that states another for the same year.
 import { expect, it } from 'vitest';
 import { openSharedApp } from '../../../test/harness/index.ts';
-import { acceptAll, adoptTargets, must } from '../../../test/harness/read-documents.ts';
+import { acceptAll, adoptTargets, composeDraft, must } from '../../../test/harness/read-documents.ts';
 import { startReading } from '../../../test/harness/reading.ts';
 import { localDay } from '../../kernel/format.ts';
+import { listTodos } from '../announcements/rules.ts';
 import { contract as assessments } from '../assessments/contract.ts';
 import { contract as indicators } from '../indicators/contract.ts';
+import { contract as submissions } from '../submissions/contract.ts';
 import { contract } from './contract.ts';
 
 const { newWorld } = await openSharedApp();
@@ -26,6 +28,7 @@ const openYear = async () => {
   const cell = { indicatorId: indicator!.id, unitId: unit.id, period: '2024' };
   return {
     world,
+    cell,
     type: async (value: string, fields = {}) =>
       must(await world.call('nga', indicators.reportValue, { ...cell, value, reason: 'Đã rà', ...fields })),
     /** Returns the result that the page showed before saving. */
@@ -38,6 +41,10 @@ const openYear = async () => {
     },
     result: async () => (await overview()).rows[0]?.result?.value,
     findings: async () => (await overview()).findings.map(({ message }) => message.vi).join('\n'),
+    reminders: async () =>
+      listTodos((await composeDraft(world)).content)
+        .map(({ prompt }) => prompt)
+        .join('\n'),
   };
 };
 
@@ -89,4 +96,22 @@ it('has no finding once the figure that replaced a typed one is final', async ()
   await save(report(LATER, 'đạt 5.800'));
   await type('5800', { vintage: 'final' });
   expect(await findings()).toBe('');
+});
+
+it('shows both figures where a locked estimate keeps out a later result', async () => {
+  const { world, cell, type, save, result, findings, reminders } = await openYear();
+  const { indicatorId, unitId, period } = cell;
+  const items = [{ indicatorId, unitId }];
+  must(await world.call('nga', indicators.setReportDues, { period, dueOn: LATER, items }));
+  await type('5850');
+  const sent = { unitId, period, expectedRevision: 0 };
+  const { revision } = must(await world.call('nga', submissions.submitReport, sent));
+  must(
+    await world.call('nga', submissions.acceptReports, {
+      reports: [{ ...sent, expectedRevision: revision }],
+    }),
+  );
+  expect([await save(report(LATER, 'đạt 6.233')), await result()]).toEqual(['5850', '5850']);
+  expect(await findings()).toContain('đang dùng số nhập tay 5.850, văn bản nêu 6.233');
+  expect(await reminders()).toMatch(/dùng số nhập tay 5\.850 tỷ đồng, còn văn bản .* nêu 6\.233 tỷ đồng/);
 });

@@ -1,15 +1,16 @@
 // Targets whose rating a document puts in doubt: it calls them met, gives only a round bound, a share of the plan
-// or the plan itself, stops counting before the year ends, is an early forecast, or revises the amount of a growth. Only the
-// editor can find the exact figure and the plan in force.
+// or the plan itself, stops counting before the year ends, is an early forecast, differs from a typed figure, or revises the
+// amount of a growth. Only the editor can find the exact figure and the plan in force.
 import { decimal } from '../../../kernel/decimal.ts';
 import { formatDay, formatDecimal } from '../../../kernel/format.ts';
 import type { YearResult } from '../../../kernel/stated.ts';
-import { measuredRows, type SnapshotContent } from '../../assessments/index.ts';
+import { findUnusedFigure, measuredRows, type SnapshotContent } from '../../assessments/index.ts';
 import type { Block } from '../contract.ts';
 import { todo } from './blocks.ts';
 import { cutOffOf, isJustAboveLimit, isJustBelowPlan } from './measures.ts';
 import { describeOutdatedGrowth } from './outdated-growth.ts';
 import { isNamesake, isSameWords } from './related-targets.ts';
+import { amountText, paperOf } from './rival-figures.ts';
 import { isRough, ownShareOfPlan, statedShareOfPlan } from './target-comparisons.ts';
 
 type Row = SnapshotContent['rows'][number];
@@ -50,6 +51,13 @@ const repeatsPlan = (row: Row, result: YearResult | undefined): boolean => {
   );
 };
 
+const describeUnusedFigure = (row: Row, result: YearResult | undefined): string | null => {
+  const found = findUnusedFigure(row, result);
+  if (!found || !result) return null;
+  const unit = row.indicator?.unit ?? '';
+  return `dùng số nhập tay ${amountText(found.typed, unit)}, còn ${paperOf(result.source)} nêu ${amountText(found.stated, unit)}. Kiểm tra rồi sửa số nhập tay, hoặc thôi dùng số của văn bản`;
+};
+
 export const disputedRatings = ({ rows, results }: SnapshotContent): Block[] =>
   measuredRows(rows).flatMap((row) => {
     if (row.planPeriod) return [];
@@ -63,6 +71,8 @@ export const disputedRatings = ({ rows, results }: SnapshotContent): Block[] =>
           );
     }
     const result = results.find(({ targetId }) => targetId === row.targetId);
+    const unused = describeUnusedFigure(row, result);
+    if (unused !== null) return todo(`${name} ${unused}`);
     if (result?.isForecast && result.issuedOn && isSameWords(row.result?.source, result.source))
       return todo(`${name} còn dùng số ước nêu ngày ${formatDay(result.issuedOn)}. Cập nhật số cuối năm`);
     const outdated = describeOutdatedGrowth(row, results);

@@ -9,13 +9,13 @@ import type { Position } from './order.ts';
 import { isSameWords } from './related-targets.ts';
 import type { ResultWriter } from './result-writer.ts';
 
-const amountText = (value: string, unit: string): string =>
+export const amountText = (value: string, unit: string): string =>
   `${formatDecimal(value)}${unit === '%' ? '' : ' '}${unit}`;
 
 /** In characters. */
 const LONGEST_TITLE = 120;
 
-const paperOf = ({ number, title }: YearResult['source']): string => {
+export const paperOf = ({ number, title }: YearResult['source']): string => {
   if (number) return `văn bản số ${number}`;
   return `văn bản “${title.length > LONGEST_TITLE ? `${title.slice(0, LONGEST_TITLE).replace(/ \S*$/u, '')}…` : title}”`;
 };

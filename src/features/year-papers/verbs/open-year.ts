@@ -5,7 +5,7 @@ import { getOverview, measuredRows, type Scheme } from '../../assessments/index.
 import { getRootUnit } from '../../indicators/index.ts';
 import { selectResolutions } from '../../resolutions/index.ts';
 import type { contract, YearPapers } from '../contract.ts';
-import { listPaperHeads, type PaperHead } from '../queries.ts';
+import { listLockedTargetIds, listPaperHeads, type PaperHead } from '../queries.ts';
 import {
   askQuestions,
   type Column,
@@ -98,6 +98,7 @@ export const openYear = async (
   const { questions, held } = askQuestions(papers, columns, year, earlier);
   const lines = papers.map((paper) => toLine(paper, columns, { year, held }));
   const subjects = new Set(columns.map(({ id }) => id));
+  const locked = await listLockedTargetIds(ctx.db, year);
   const ownReadings = papers.flatMap(({ place, reading }) => (place ? [] : reading));
   return {
     papers,
@@ -124,7 +125,7 @@ export const openYear = async (
           : null,
       rivalResolution: await findRivalResolution(ctx, papers, { year, targetCount: overview.rows.length }),
       ownPlace: (await getRootUnit(ctx.db)).name,
-      columns: rateColumns(papers, columns, { year, held, scheme }),
+      columns: rateColumns(papers, columns, { year, held, scheme, locked }),
       targetCount: overview.rows.length + added.length,
       papers: lines,
       questions,
@@ -134,12 +135,12 @@ export const openYear = async (
   };
 };
 
-type Rating = { year: number; held: ReadonlySet<string>; scheme: Scheme };
+type Rating = { year: number; held: ReadonlySet<string>; scheme: Scheme; locked: ReadonlySet<string | null> };
 
 const rateColumns = (
   papers: readonly LoadedPaper[],
   columns: readonly Column[],
-  { year, held, scheme }: Rating,
+  { year, held, scheme, locked }: Rating,
 ): YearPapers['columns'] => {
   const subjects = new Set(columns.map(({ id }) => id));
   const sorted = papers.flatMap((paper) =>
@@ -156,7 +157,8 @@ const rateColumns = (
       .filter((extent) => extent !== 'outside');
     const isWhole = here.some(({ sort }) => sort === 'full');
     const preferred = here.find(({ figure, sort }) => sort === 'full' && isPreferredResult(column, figure));
-    const rated = preferred ? here.filter((one) => one === preferred || !one.figure.isSaved) : here;
+    const open = locked.has(column.targetId) ? here.filter(({ figure }) => figure.isSaved) : here;
+    const rated = preferred ? open.filter((one) => one === preferred || !one.figure.isSaved) : open;
     return rateColumn(
       column,
       rated.flatMap(({ figure, sort }) => (sort === 'part' || sort === 'full' ? [figure] : [])),
