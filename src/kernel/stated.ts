@@ -113,6 +113,8 @@ export const YearResult = StatedValue.extend({
   equivalent: z.object({ value: DecimalString, unit: z.string() }).optional(),
   /** Set where it was estimated before the last two months of the year, which later documents report on. */
   isForecast: z.literal(true).optional(),
+  /** Of a target's estimate from before the last two months: a later figure of the months so far that is above it. */
+  passedBy: OtherFigure.extend({ period: PeriodCode }).optional(),
   /** A different figure of another document, where no date tells which of the two is newer. */
   rival: OtherFigure.optional(),
   /** A slightly lower figure of another document, with which some of `relations` were stated. */

@@ -251,6 +251,23 @@ const withWholes = (chosen: readonly Chosen[], figures: readonly DocumentFigure[
 export const isForecast = (issuedOn: string | null, year: string): boolean =>
   issuedOn !== null && issuedOn < `${year}-11`;
 
+/** Months can pass a rate without outdating it. `figures`: those of its subject, newest first. */
+const findPassing = (forecast: Result, figures: readonly Result[]): YearResult['passedBy'] => {
+  const isSoFar = ({ period, issuedOn }: Result) =>
+    period.startsWith(`${forecast.period}-`) &&
+    getPeriod(period).fromMonth === 1 &&
+    (issuedOn === null || issuedOn > (forecast.issuedOn ?? ''));
+  const [latest] = figures
+    .filter(isSoFar)
+    .sort((a, b) => getPeriod(b.period).toMonth - getPeriod(a.period).toMonth);
+  const { unit } = forecast;
+  if (!latest?.value || !latest.unit || !forecast.value || !unit || unit === '%') return undefined;
+  const value = convertMeasure(latest.value, latest.unit, unit);
+  return value !== null && decimal(value).gt(forecast.value)
+    ? { value, unit, period: latest.period, source: latest.source }
+    : undefined;
+};
+
 /**
  * One result for each subject of a period. `figures` must belong to one unit, be sorted by newest document, and cover
  * the year and the previous one. A figure for part of the period is never its result; it only counts as a mention of
@@ -299,6 +316,8 @@ export const chooseYearResults = (
     const rival = findRival(newest, ofPeriod);
     const relations = mergeRelations(newest, [newest, ...ofPeriod.filter((one) => one !== newest)]);
     const lender = findLender(newest, ofPeriod, relations);
+    const isEarlyEstimate = period.length === 4 && newest.kind === 'estimate' && isEarly(newest);
+    const passedBy = isEarlyEstimate && targetOf(subjectId) !== null && findPassing(newest, all);
     const result: YearResult = {
       subjectId,
       targetId: targetOf(subjectId),
@@ -341,10 +360,8 @@ export const chooseYearResults = (
       ).size,
       ...(rival && { rival }),
       ...(plausible.length === 0 && { isOutlier: true as const }),
-      ...(period.length === 4 &&
-        isReviewed &&
-        newest.kind === 'estimate' &&
-        isEarly(newest) && { isForecast: true as const }),
+      ...(isEarlyEstimate && isReviewed && { isForecast: true as const }),
+      ...(passedBy && { passedBy }),
     };
     return [{ result, figure: newest }];
   });

@@ -3,8 +3,10 @@
 // amount of a growth. Only the editor can find the exact figure and the plan in force.
 import { decimal } from '../../../kernel/decimal.ts';
 import { formatDay, formatDecimal } from '../../../kernel/format.ts';
+import { getPeriod, periodName } from '../../../kernel/period.ts';
 import type { YearResult } from '../../../kernel/stated.ts';
 import { findUnusedFigure, measuredRows, type SnapshotContent } from '../../assessments/index.ts';
+import { isForecast } from '../../document-figures/index.ts';
 import type { Block } from '../contract.ts';
 import { todo } from './blocks.ts';
 import { cutOffOf, isJustAboveLimit, isJustBelowPlan } from './measures.ts';
@@ -58,6 +60,18 @@ const describeUnusedFigure = (row: Row, result: YearResult | undefined): string 
   return `dùng số nhập tay ${amountText(found.typed, unit)}, còn ${paperOf(result.source)} nêu ${amountText(found.stated, unit)}. Kiểm tra rồi sửa số nhập tay, hoặc thôi dùng số của văn bản`;
 };
 
+/** Whether or not any document reviews the year yet. */
+const describeForecast = (row: Row, result: YearResult | undefined): string | null => {
+  if (result?.kind !== 'estimate' || !isSameWords(row.result?.source, result.source)) return null;
+  const { issuedOn, period, value, passedBy } = result;
+  if (!issuedOn || period.length !== 4 || !isForecast(issuedOn, period)) return null;
+  const passed =
+    passedBy && value
+      ? ` (${amountText(value, passedBy.unit)}), trong khi ${periodName(getPeriod(passedBy.period))} đã đạt ${amountText(passedBy.value, passedBy.unit)}`
+      : '';
+  return `còn dùng số ước nêu ngày ${formatDay(issuedOn)}${passed}. Cập nhật số cuối năm`;
+};
+
 export const disputedRatings = ({ rows, results }: SnapshotContent): Block[] =>
   measuredRows(rows).flatMap((row) => {
     if (row.planPeriod) return [];
@@ -71,11 +85,10 @@ export const disputedRatings = ({ rows, results }: SnapshotContent): Block[] =>
           );
     }
     const result = results.find(({ targetId }) => targetId === row.targetId);
-    const unused = describeUnusedFigure(row, result);
-    if (unused !== null) return todo(`${name} ${unused}`);
-    if (result?.isForecast && result.issuedOn && isSameWords(row.result?.source, result.source))
-      return todo(`${name} còn dùng số ước nêu ngày ${formatDay(result.issuedOn)}. Cập nhật số cuối năm`);
-    const outdated = describeOutdatedGrowth(row, results);
+    const outdated =
+      describeUnusedFigure(row, result) ??
+      describeForecast(row, result) ??
+      describeOutdatedGrowth(row, results);
     if (outdated !== null) return todo(`${name} ${outdated}`);
     if (row.rating.isJustBelow)
       return row.declared
