@@ -30,7 +30,16 @@ export const listPaperHeads = async (db: Kysely<Database>): Promise<PaperHead[]>
     const dated = { period, issuedOn: header.issuedOn, startedAt: started_at };
     const reviewedYears = header.type === 'nghi_quyet' || resolution_id ? [] : header.reviewedYears;
     const savedAt = status === 'saved' ? updated_at : null;
-    return { ...dated, savedAt, reviewedYears, id, fileId, status: status as PaperHead['status'] };
+    const isReport = header.type !== 'khac' && !header.targetPeriod;
+    return {
+      ...dated,
+      savedAt,
+      reviewedYears,
+      isReport,
+      id,
+      fileId,
+      status: status as PaperHead['status'],
+    };
   });
   return withYears(heads);
 };

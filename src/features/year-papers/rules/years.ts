@@ -32,7 +32,11 @@ export const isUndated = ({ period, issuedOn }: Omit<Dated, 'startedAt'>): boole
 const FEWEST_OF_YEAR = 3;
 
 /** `savedAt`: null while it is a draft. */
-type Uploaded = Dated & { savedAt: string | null; reviewedYears?: readonly number[] };
+type Uploaded = Dated & { savedAt: string | null; reviewedYears?: readonly number[]; isReport?: boolean };
+
+/** A report on the first quarter can restate a result of the year before. An article is often kept for just that. */
+const reportsPartOfYear = ({ period, isReport }: Uploaded): boolean =>
+  isReport === true && period?.includes('-') === true;
 
 /** An office can load one year and then the next, so the documents uploaded between the same two saves count first. */
 const listCompanions = <T extends Uploaded>({ startedAt }: Uploaded, near: readonly T[]): T[] => {
@@ -57,7 +61,7 @@ export const withYears = <T extends Uploaded>(papers: readonly T[]): (T & { year
   const byHour = Map.groupBy(dated, ({ startedAt }) => Math.floor(Date.parse(startedAt) / HOUR));
   return all.map((paper) => {
     const others = paper.reviewedYears?.filter((year) => year !== paper.year) ?? [];
-    if (!isUndated(paper) && others.length === 0) return paper;
+    if (!isUndated(paper) && (others.length === 0 || reportsPartOfYear(paper))) return paper;
     const time = Date.parse(paper.startedAt);
     const near = [-1, 0, 1]
       .flatMap((step) => byHour.get(Math.floor(time / HOUR) + step) ?? [])
