@@ -10,6 +10,7 @@ import { withoutLandmarks } from './places/headline-landmarks.ts';
 import { parseHome, withoutAddressOfHome } from './places/home.ts';
 import { placeFigures } from './places/index.ts';
 import { readLocalities } from './places/localities.ts';
+import { markAgencyFigures } from './places/own-agency.ts';
 import type { DraftedProse } from './prose-drafts.ts';
 import { inheritGrowth } from './refine/relations/growth-parts.ts';
 import { judgeSides } from './sides/judge-sides.ts';
@@ -71,6 +72,9 @@ export function placeDrafts(drafted: DraftedProse, options: ReadOptions) {
     home,
   );
   placeFigures(located, { reported, candidates, counts: counted }, about, home);
+  // Without a locality, the agency itself can be the body for which the report is read.
+  if (home && header.issuer)
+    markAgencyFigures(located, candidates, { issuer: header.issuer.text, lines: proseLines });
   const tableFindings = tabled.flatMap((t) => t.findings);
   return { reported, candidates, kept, counted, tasks, tableFindings, located, home, about };
 }
