@@ -6,7 +6,14 @@ export const records = {
     name: { vi: 'kế hoạch giao đơn vị', en: 'unit plan' },
     plural: { vi: 'Kế hoạch giao đơn vị', en: 'Unit plans' },
     read: 'resolutions.read',
-    shownIn: ['/api/plans', '/api/unit-scorecard', '/api/insights', '/api/totals'],
+    shownIn: [
+      '/api/plans',
+      '/api/overview',
+      '/api/targets',
+      '/api/unit-scorecard',
+      '/api/insights',
+      '/api/totals',
+    ],
   },
 } as const satisfies RecordKinds;
 

@@ -9,12 +9,13 @@ import {
   type EffectiveValue,
   type Indicator,
   listBestValues,
-  listOwing,
   listYearValues,
   MAIN_HIERARCHY,
   selectIndicators,
+  type Trace,
   toMadePoint,
   toPoint,
+  traceFigures,
   type Value,
 } from '../../indicators/index.ts';
 import { nameOfTarget, type Target } from '../../resolutions/index.ts';
@@ -26,8 +27,7 @@ type Of = Pick<Context, 'db' | 'body'>;
 type Part = Omit<Target, 'parts'> & { planPeriod?: string | undefined };
 type PartRow = ScorecardRow['parts'][number];
 
-/** With the number of child units that have not reported yet. */
-type Made = EffectiveValue & { owing: number };
+type Made = EffectiveValue & Trace;
 
 export type Figures = {
   indicators: Map<string, Indicator>;
@@ -40,16 +40,15 @@ type Figure = NonNullable<PartRow['result']> & Pick<Value, 'stated'>;
 
 type Whole = Part & { parts: Part[] };
 
+const keyOf = ({ indicatorId, unitId, period }: EffectiveValue): string =>
+  `${indicatorId} ${unitId} ${period}`;
+
 const everyPart = (targets: readonly Whole[]): Part[] =>
   targets.flatMap((target) => [target, ...target.parts]);
 
 /** A year whose figure was withdrawn, or is still to come, shows its months so far. A note on it stays in view. */
 const withoutPending = (values: readonly Value[], years: readonly EffectiveValue[]): Value[] => {
-  const begun = new Set(
-    years
-      .filter(({ madeOf }) => isPartial({ madeOf, owing: 0 }))
-      .map((one) => `${one.indicatorId} ${one.unitId} ${one.period}`),
-  );
+  const begun = new Set(years.filter(({ madeOf }) => isPartial({ madeOf, owing: 0 })).map(keyOf));
   return values.filter(
     ({ noFigureReason, note, indicatorId, unit, period }) =>
       noFigureReason !== 'not_yet_available' || note || !begun.has(`${indicatorId} ${unit.id} ${period}`),
@@ -59,6 +58,26 @@ const withoutPending = (values: readonly Value[], years: readonly EffectiveValue
 const withYearBefore = (parts: readonly Part[]): string[] => [
   ...new Set(parts.flatMap(({ period }) => [period, samePeriodBefore(getPeriod(period)).code])),
 ];
+
+/** A total over some of the units gives way to the unit's own figures of parts of the period. */
+const preferOwn = async ({ db, body }: Of, figures: readonly Made[]): Promise<Made[]> => {
+  const partial = figures.filter(({ owing }) => owing > 0);
+  const keys = new Set(partial.map(keyOf));
+  const own = await listYearValues(db, {
+    bodyId: body.id,
+    indicatorIds: [...new Set(partial.map(({ indicatorId }) => indicatorId))],
+    unitIds: [...new Set(partial.map(({ unitId }) => unitId))],
+    hierarchyId: MAIN_HIERARCHY,
+    partsOfYears: true,
+    onlyOwn: true,
+  });
+  const traced = await traceFigures(
+    db,
+    own.filter((one) => keys.has(keyOf(one))),
+  );
+  const instead = new Map(traced.map((one) => [keyOf(one), { ...one, owing: 0 }]));
+  return figures.map((one) => instead.get(keyOf(one)) ?? one);
+};
 
 /** The figures of the targets, and of the growth rates that belong to them. */
 const loadFigures = async ({ db, body }: Of, targets: readonly Whole[]): Promise<Figures> => {
@@ -92,21 +111,14 @@ const loadFigures = async ({ db, body }: Of, targets: readonly Whole[]): Promise
   const reported = new Set(
     [...bySeries].flatMap(([key, all]) => all.map(({ period }) => `${key} ${period}`)),
   );
-  const unreported = yearValues.filter(
-    (one) => !reported.has(`${one.indicatorId} ${one.unitId} ${one.period}`),
-  );
-  const owing = new Map(
-    (await listOwing(db, { ...cells, periods: [...new Set(unreported.map(({ period }) => period))] })).map(
-      (one) => [`${one.indicatorId} ${one.unitId} ${one.period}`, one.units],
-    ),
+  const unreported = yearValues.filter((one) => !reported.has(keyOf(one)));
+  const kinds = new Set(parts.map(({ period }) => getPeriod(period).kind));
+  const traced = await traceFigures(
+    db,
+    unreported.filter(({ period }) => kinds.has(getPeriod(period).kind)),
   );
   const made = Map.groupBy(
-    unreported.map(
-      (one): Made => ({
-        ...one,
-        owing: owing.get(`${one.indicatorId} ${one.unitId} ${one.period}`) ?? 0,
-      }),
-    ),
+    await preferOwn({ db, body }, traced),
     (one) => `${one.indicatorId} ${one.unitId}`,
   );
   return {

@@ -4,14 +4,14 @@ import { type DecimalString, decimal } from '../../../kernel/decimal.ts';
 import type { FigureHow, MadeOf } from '../../../kernel/figures.ts';
 import { type NotedSide, notedSide } from '../../../kernel/hedges.ts';
 import type { Context } from '../../../store/context.ts';
-import { listBestValues, listOwing } from '../../indicators/index.ts';
+import { type EffectiveValue, listBestValues, traceFigures } from '../../indicators/index.ts';
 import { planKey, selectPlans } from '../../plans/index.ts';
 import type { AgainstPlan } from '../contract.ts';
 import { listDeclared } from '../queries/declared.ts';
 import { getActiveScheme } from '../queries/schemes.ts';
 import { rateWhole } from '../rules.ts';
 
-type RatableFigure = {
+type RatableFigure = Pick<EffectiveValue, 'ofPart' | 'inputs'> & {
   unitId: string;
   indicatorId: string;
   value: DecimalString | null;
@@ -54,15 +54,11 @@ export const rateFigures = async (
       .map((one) => [one.targetId, one.band]),
   );
   const made = figures.filter((figure) => figure.how !== 'own' && planOf(figure));
-  const owing = new Map(
-    (
-      await listOwing(db, {
-        indicatorIds: [...new Set(made.map(({ indicatorId }) => indicatorId))],
-        unitIds: [...new Set(made.map(({ unitId }) => unitId))],
-        periods: [period],
-      })
-    ).map(({ unitId, indicatorId, units }) => [`${unitId} ${indicatorId}`, units]),
+  const traced = await traceFigures(
+    db,
+    made.map((figure) => ({ ...figure, period })),
   );
+  const owing = new Map(traced.map((one) => [`${one.unitId} ${one.indicatorId}`, one.owing]));
   const isAtPlan = (figure: RatableFigure) =>
     figure.how === 'own' &&
     planOf(figure)?.baselines.some(({ value, valueMin, valueMax }) =>

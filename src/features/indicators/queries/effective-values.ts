@@ -11,6 +11,7 @@ import {
   type EffectiveValue,
   effectiveKey,
   type Timed,
+  withInputs,
   withLonger,
   withPartsOfYears,
 } from '../rules/year-figures.ts';
@@ -34,11 +35,15 @@ export const listEffectiveValues = async (
 /**
  * Includes every year, and each requested period, that can be computed from shorter ones where no other value exists.
  * `partsOfYears`: where none can be computed, returns the longest part, marked as such; only for showing a figure
- * next to the plan of the year.
+ * next to the plan of the year. `onlyOwn`: ignores totals over units and the stored results of formulas.
  */
 export const listYearValues = async (
   db: Db,
-  { partsOfYears = false, ...filter }: Filter & { partsOfYears?: boolean },
+  {
+    partsOfYears = false,
+    onlyOwn = false,
+    ...filter
+  }: Filter & { partsOfYears?: boolean; onlyOwn?: boolean },
 ): Promise<EffectiveValue[]> => {
   if (filter.unitIds.length === 0 || filter.indicatorIds?.length === 0) return [];
   const calculations = await mapCalculations(db, filter);
@@ -65,8 +70,9 @@ export const listYearValues = async (
       ).filter(({ period }) => !within(periods).includes(period)),
     );
   const wanted = filter.periods && new Set(filter.periods);
-  const all = withLonger(values, calculations, [...periods, ...before]);
-  return (partsOfYears ? withPartsOfYears(values, all) : all).filter(
+  const used = onlyOwn ? values.filter(({ how }) => how === 'own') : withInputs(values, calculations);
+  const all = withLonger(used, calculations, [...periods, ...before]);
+  return (partsOfYears ? withPartsOfYears(used, all) : all).filter(
     ({ indicatorId, period }) =>
       (!wantedIds || wantedIds.has(indicatorId)) && (!wanted || wanted.has(period)),
   );

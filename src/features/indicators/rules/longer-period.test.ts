@@ -15,6 +15,7 @@ describe('a longer period', () => {
       numerator: null,
       denominator: null,
       madeOf: { from: 'month', of: 12, there: 12 },
+      periods: Object.keys(months),
     });
     expect(deriveFrom('2021-9M', 'mean', figures(months))).toMatchObject({ value: '5', madeOf: { of: 9 } });
     expect(deriveFrom('2021-Q2', 'last', figures(months))).toMatchObject({

@@ -14,6 +14,8 @@ type Derived = {
   numerator: DecimalString | null;
   denominator: DecimalString | null;
   madeOf: MadeOf;
+  /** The periods whose figures were used. */
+  periods: string[];
 };
 
 const LENGTHS: Record<Shorter, number> = { month: 1, quarter: 3, half: 6 };
@@ -75,9 +77,15 @@ export const deriveFrom = (
   if (!best) return null;
   const parts = best.there.map((part) => mustGet(figures, part));
   const madeOf = { from: best.kind, of: best.parts.length, there: best.there.length };
-  if (way === 'last') return { ...apart(itemAt(parts, parts.length - 1)), madeOf };
+  if (way === 'last')
+    return { ...apart(itemAt(parts, parts.length - 1)), madeOf, periods: best.there.slice(-1) };
   const [numerator, denominator] = [sumOf(parts, 'numerator'), sumOf(parts, 'denominator')];
-  const made = { numerator: numerator && toDecimalString(numerator), denominator: null, madeOf };
+  const made = {
+    numerator: numerator && toDecimalString(numerator),
+    denominator: null,
+    madeOf,
+    periods: best.there,
+  };
   const sum = sumOf(parts, 'value');
   if (!sum) return null;
   if (way === 'mean')
@@ -117,6 +125,7 @@ const soFarIn = (code: string, figures: ReadonlyMap<string, Part>): Derived | nu
     (best && {
       ...apart(mustGet(figures, best.part)),
       madeOf: { from: 'month', of: toMonth - fromMonth + 1, there: best.toMonth - fromMonth + 1 },
+      periods: [best.part],
     }) ??
     null
   );

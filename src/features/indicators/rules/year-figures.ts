@@ -3,6 +3,7 @@
 // this module.
 import type { DecimalString } from '../../../kernel/decimal.ts';
 import type { FigureHow, Kind, MadeOf } from '../../../kernel/figures.ts';
+import { mustGet } from '../../../kernel/must-get.ts';
 import { inOrder } from './calculator.ts';
 import { evaluateFormula, listRefs } from './formula.ts';
 import { deriveFrom, shareOfYear } from './longer-period.ts';
@@ -32,7 +33,19 @@ export type EffectiveValue = {
   madeOf: MadeOf | null;
   /** The value is that of this part of the period. */
   ofPart?: string;
+  /** Of a formula, or a value computed from shorter periods: the reported figures and totals over units that it uses. */
+  inputs?: Cell[];
 };
+export type Cell = { indicatorId: string; unitId: string; period: string };
+
+export const cellsOf = ({
+  indicatorId,
+  unitId,
+  period,
+  ofPart,
+  inputs,
+}: Cell & Pick<EffectiveValue, 'ofPart' | 'inputs'>): Cell[] =>
+  inputs ?? [{ indicatorId, unitId, period: ofPart ?? period }];
 
 export const effectiveKey = (indicatorId: string, unitId: string, period: string): string =>
   `${indicatorId} ${unitId} ${period}`;
@@ -46,6 +59,32 @@ export const leastComplete = (all: readonly (MadeOf | null)[]): MadeOf | null =>
 
 /** Shorter than a year: 2021-H1, 2021-Q3, 2021-9M, 2021-03. Called for thousands of values. */
 const isShorter = (period: string): boolean => period.includes('-');
+
+/** Sets the `inputs` of the stored results of formulas. */
+export const withInputs = (
+  values: readonly EffectiveValue[],
+  calculations: ReadonlyMap<string, Timed>,
+): EffectiveValue[] => {
+  const all = new Map(values.map((one) => [effectiveKey(one.indicatorId, one.unitId, one.period), one]));
+  const results = Map.groupBy(
+    values.filter(({ how }) => how === 'formula' || how === 'indicators'),
+    ({ indicatorId }) => indicatorId,
+  );
+  for (const calculation of results.size ? inOrder([...calculations.values()]) : []) {
+    const formula = formulaOf(calculation);
+    if (!formula) continue;
+    for (const result of results.get(calculation.id) ?? []) {
+      const { unitId } = result;
+      const inputs = listRefs(formula).flatMap(({ indicatorId, yearsBack, periodsBack = 0 }) => {
+        const period = shiftPeriod(result.period, -yearsBack, -periodsBack);
+        if (period === null) return [];
+        return cellsOf(all.get(effectiveKey(indicatorId, unitId, period)) ?? { indicatorId, unitId, period });
+      });
+      all.set(effectiveKey(calculation.id, unitId, result.period), { ...result, inputs });
+    }
+  }
+  return [...all.values()];
+};
 
 /** Adds the computed values: every year for which there are shorter periods, and the requested periods. */
 export const withLonger = (
@@ -81,16 +120,18 @@ export const withLonger = (
         const illustrative = parts.some(
           (one) => one.illustrative && one.period.startsWith(period.slice(0, 4)),
         );
-        if (derived)
-          add({
-            ...plain,
-            ...derived,
-            unitId,
-            indicatorId: calculation.id,
-            period,
-            how: 'periods',
-            illustrative,
-          });
+        if (!derived) continue;
+        const { periods, ...figure } = derived;
+        add({
+          ...plain,
+          ...figure,
+          unitId,
+          indicatorId: calculation.id,
+          period,
+          how: 'periods',
+          illustrative,
+          inputs: periods.flatMap((part) => cellsOf(mustGet(figures, part))),
+        });
       }
     }
   }
@@ -166,6 +207,7 @@ const compute = (
         illustrative: inputs.some(({ illustrative }) => illustrative),
         reason: value !== null ? null : isDefined ? 'division_by_zero' : 'input_not_defined',
         madeOf: leastComplete(inputs.map(({ madeOf }) => madeOf)),
+        inputs: inputs.flatMap(cellsOf),
       },
     ];
   });

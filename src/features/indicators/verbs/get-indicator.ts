@@ -9,8 +9,8 @@ import { getIndicatorRow, selectIndicators, toRef } from '../queries/catalogue.t
 import { listYearValues } from '../queries/effective-values.ts';
 import { listEffectiveValuesAt, listPeriodsWithValues, placeKey } from '../queries/effective-values-at.ts';
 import { listInputIds, listReaders } from '../queries/formulas.ts';
-import { listOwing } from '../queries/owing.ts';
 import { listRules } from '../queries/rules.ts';
+import { traceFigures } from '../queries/trace-figures.ts';
 import { findUnits, getRootUnit, listUnitsWithValues } from '../queries/units.ts';
 import { listBestValues, selectValues } from '../queries/values.ts';
 import { MAIN_HIERARCHY } from '../rules/calculator.ts';
@@ -88,20 +88,12 @@ export const getIndicator: Verb<typeof contract.getIndicator> = async ({ db, bod
       hierarchyId: MAIN_HIERARCHY,
     })
   ).filter(({ period }) => !reported.has(period));
-  const periods = made.map(({ period }) => period);
-  const owing = new Map(
-    (await listOwing(db, { indicatorIds: [id], unitIds: [unit.id], periods })).map((one) => [
-      one.period,
-      one.units,
-    ]),
-  );
+  const points = (await traceFigures(db, made)).map((one) => toMadePoint(one, one.owing));
   return {
     ...indicator,
     unitShown: { id: unit.id, code: unit.code, name: unit.name },
     unitsWithValues: await listUnitsWithValues(db, id),
-    series: [...best.map(toPoint), ...made.map((one) => toMadePoint(one, owing.get(one.period)))].sort(
-      (a, b) => comparePeriods(a.period, b.period),
-    ),
+    series: [...best.map(toPoint), ...points].sort((a, b) => comparePeriods(a.period, b.period)),
     values: values.sort((a, b) => comparePeriods(b.period, a.period)),
     ...(await showLinks(db, id, unit.id)),
   };

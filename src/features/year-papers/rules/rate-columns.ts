@@ -1,6 +1,6 @@
 // The result of the year from all documents: the latest figure of each target, rated against its plan.
 import { decimal } from '../../../kernel/decimal.ts';
-import { isIncomplete, senseOf } from '../../../kernel/figures.ts';
+import { isPartial, senseOf } from '../../../kernel/figures.ts';
 import { hedgeNote, notedSide } from '../../../kernel/hedges.ts';
 import { asTypedFigure } from '../../../kernel/typed-figures.ts';
 import { DEFAULT_EDGES, type Edge, rateWhole } from '../../assessments/rules.ts';
@@ -28,9 +28,9 @@ const newestOf = (
   return part ? { figure: part, isWhole: false } : null;
 };
 
-/** The scorecard also sums the months so far under the period of the year, which is no result of it. */
+/** The scorecard also sums the months or units so far under the period of the year, which is no result of it. */
 export const savedResult = ({ row }: Column): YearColumn['result'] =>
-  row?.result?.value && !isIncomplete(row.result.madeOf)
+  row?.result?.value && !isPartial(row.result)
     ? {
         value: row.result.value,
         valueMin: null,
