@@ -1,5 +1,5 @@
 // Loads the rows of a scorecard: targets with their results, current or as of a date, rated by a scheme.
-import { isPartial } from '../../../kernel/figures.ts';
+import { isIncomplete, isPartial } from '../../../kernel/figures.ts';
 import { notedSide, REVISION_NOTE } from '../../../kernel/hedges.ts';
 import { mustGet } from '../../../kernel/must-get.ts';
 import { getPeriod, samePeriodBefore } from '../../../kernel/period.ts';
@@ -183,8 +183,13 @@ const figureOf = (part: Part, figures: Figures, period = part.period): Figure | 
   const made = figures.made(part.indicator.id, part.unit.id).find((one) => one.period === period);
   if (!made) return null;
   // A reported figure for part of the year keeps its own period, author and source.
-  const reported = made.ofPart && figures.best(part.indicator.id, part.unit.id, made.ofPart);
-  if (reported) return { ...ofValue(reported), madeOf: made.madeOf };
+  const isLevel =
+    made.how === 'periods' && figures.indicators.get(made.indicatorId)?.timeAggregation === 'last';
+  const ofPart = isLevel ? made.inputs?.[0]?.period : made.ofPart;
+  const reported = ofPart && figures.best(part.indicator.id, part.unit.id, ofPart);
+  // The level at the end of the period is its result.
+  const isWhole = !isIncomplete(made.madeOf);
+  if (reported) return { ...ofValue(reported), madeOf: made.madeOf, ...(isWhole && { period }) };
   const { value: exact, ...rest } = ofMade(made);
   const plans = part.baselines.flatMap((one) => [one.value, one.valueMin, one.valueMax]);
   return { ...rest, value: exact && roundMade(exact, part.indicator.decimals, plans) };

@@ -2,7 +2,7 @@
 
 import { Decimal, type DecimalString, toDecimalString } from '../../../kernel/decimal.ts';
 import type { MadeOf } from '../../../kernel/figures.ts';
-import { itemAt, mustGet } from '../../../kernel/must-get.ts';
+import { mustGet } from '../../../kernel/must-get.ts';
 import { getPeriod, type PeriodKind, parsePeriod } from '../../../kernel/period.ts';
 import { type Adding, ratioOf } from './totals.ts';
 
@@ -67,6 +67,7 @@ export const deriveFrom = (
 ): Derived | null => {
   if (way === 'none') return null;
   if (way === 'cumulative') return soFarIn(code, figures);
+  if (way === 'last') return latestIn(code, figures);
   const found = KINDS.map((kind) => {
     const parts = partsOf(code, kind);
     return { kind, parts, there: parts.filter((part) => figures.has(part)) };
@@ -77,8 +78,6 @@ export const deriveFrom = (
   if (!best) return null;
   const parts = best.there.map((part) => mustGet(figures, part));
   const madeOf = { from: best.kind, of: best.parts.length, there: best.there.length };
-  if (way === 'last')
-    return { ...apart(itemAt(parts, parts.length - 1)), madeOf, periods: best.there.slice(-1) };
   const [numerator, denominator] = [sumOf(parts, 'numerator'), sumOf(parts, 'denominator')];
   const made = {
     numerator: numerator && toDecimalString(numerator),
@@ -129,4 +128,14 @@ const soFarIn = (code: string, figures: ReadonlyMap<string, Part>): Derived | nu
     }) ??
     null
   );
+};
+
+/** For levels. Earlier parts do not matter: the level at the end of the last part is that of the whole period. */
+const latestIn = (code: string, figures: ReadonlyMap<string, Part>): Derived | null => {
+  const latest = soFarIn(code, figures);
+  if (!latest) return null;
+  const from =
+    KINDS.find((kind) => partsOf(code, kind).some((part) => latest.periods.includes(part))) ?? 'month';
+  const { of, there } = latest.madeOf;
+  return { ...latest, madeOf: { from, of: of / LENGTHS[from], there: there / LENGTHS[from] } };
 };

@@ -103,15 +103,26 @@ describe('the inferred definition of a new indicator', () => {
     expect(guessIndicatorFields(name, unit)).toMatchObject({ area, direction, frequency }),
   );
 
-  it('adds up monthly and quarterly amounts, but not levels, rates and yearly figures', () => {
-    const adds = (name: string, unit: string) => guessIndicatorFields(name, unit).timeAggregation;
-    expect(adds('Thu ngân sách nhà nước', 'tỷ đồng')).toBe('sum');
-    expect(adds('Tổng vốn đầu tư toàn xã hội', 'tỷ đồng')).toBe('sum');
-    expect(adds('Dư nợ tín dụng', 'tỷ đồng')).toBe('none');
-    expect(adds('Tổng đàn heo', 'con')).toBe('none');
-    expect(adds('Chỉ số sản xuất công nghiệp', '%')).toBe('none');
-    expect(adds('GRDP bình quân đầu người', 'triệu đồng')).toBe('none');
-  });
+  it.each([
+    ['Thu ngân sách nhà nước', 'tỷ đồng', 'sum'],
+    ['Tổng vốn đầu tư toàn xã hội', 'tỷ đồng', 'sum'],
+    ['Huy động vốn đầu tư toàn xã hội', 'tỷ đồng', 'sum'],
+    ['Diện tích gieo trồng lúa', 'ha', 'sum'],
+    ['Số người tham gia bảo hiểm xã hội tăng thêm', 'người', 'sum'],
+    ['Doanh nghiệp thành lập mới', 'doanh nghiệp', 'sum'],
+    ['Dư nợ tín dụng', 'tỷ đồng', 'last'],
+    ['Tổng đàn heo', 'con', 'last'],
+    ['Diện tích nuôi tôm công nghệ cao', 'ha', 'last'],
+    ['Tỷ lệ hộ nghèo', '%', 'last'],
+    ['Mức giảm tỷ lệ hộ nghèo', '%', 'none'],
+    ['Diện tích lúa', 'ha', 'none'],
+    ['Số cụm công nghiệp', 'cụm', 'none'],
+    ['Dân số trung bình', 'người', 'none'],
+    ['Chỉ số sản xuất công nghiệp', '%', 'none'],
+    ['GRDP bình quân đầu người', 'triệu đồng', 'none'],
+  ])('computes the year of "%s" (%s) by %s', (name, unit, way) =>
+    expect(guessIndicatorFields(name, unit).timeAggregation).toBe(way),
+  );
 
   it('treats a small whole number of an index without a unit as its rank', () => {
     expect(guessIndicatorFields('Chỉ số PCI', null, '12').direction).toBe('down');

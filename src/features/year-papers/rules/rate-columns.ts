@@ -4,15 +4,16 @@ import { isPartial, senseOf } from '../../../kernel/figures.ts';
 import { hedgeNote, notedSide } from '../../../kernel/hedges.ts';
 import { asTypedFigure } from '../../../kernel/typed-figures.ts';
 import { DEFAULT_EDGES, type Edge, rateWhole } from '../../assessments/rules.ts';
+import { guessIndicatorFields } from '../../readings/rules.ts';
 import type { YearColumn } from '../contract.ts';
 import type { Column } from './columns.ts';
 import { extentIn, type Figure, isPlan, toStated } from './paper.ts';
 import { inUnit } from './same-figure.ts';
 import { type Filed, findOverTyped, findStoredResult } from './stored-result.ts';
 
-/** For parts of the year, the one that reaches furthest. Null also where a typed result stays. */
+/** For parts of the year: the latest of a level, else the longest; as on the scorecard. Null also where a typed result stays. */
 const newestOf = (
-  { row, unit }: Column,
+  { row, name, unit }: Column,
   figures: readonly Filed[],
   year: number,
 ): { figure: Filed; isWhole: boolean } | null => {
@@ -22,9 +23,15 @@ const newestOf = (
   const whole = typed ? findOverTyped(ofYear, typed, stored) : findStoredResult(ofYear);
   if (whole) return { figure: whole, isWhole: true };
   if (typed) return null;
-  const parts = figures.filter((one) => extentIn(one, year) === 'part' && one.period.fromMonth === 1);
-  const reach = Math.max(...parts.map(({ period }) => period.toMonth));
-  const part = parts.findLast(({ period }) => period.toMonth === reach) ?? figures.at(-1);
+  const isLevel = guessIndicatorFields(name, unit).timeAggregation === 'last';
+  const parts = figures
+    .filter((one) => extentIn(one, year) === 'part')
+    .toSorted(({ period: a }, { period: b }) => {
+      const later = a.toMonth - b.toMonth;
+      const longer = later - (a.fromMonth - b.fromMonth);
+      return isLevel ? later || longer : longer || later;
+    });
+  const part = parts.at(-1) ?? figures.at(-1);
   return part ? { figure: part, isWhole: false } : null;
 };
 
