@@ -94,6 +94,19 @@ describe('a total over districts without due dates', () => {
     expect(await row()).toMatchObject({ ...RATED, result: { value: '120' } });
   });
 
+  it('names the districts’ figures, and is an estimate if one of them is', async () => {
+    const { world, indicatorId, report, row, BT, BD, CL } = await withDistricts();
+    const estimate = { indicatorId, unitId: CL, period: '2021', value: '40', vintage: 'estimate' as const };
+    const values = [
+      await report(BT, '40'),
+      await report(BD, '40'),
+      must(await world.call('nga', indicators.reportValue, estimate)),
+    ];
+    const result = (await row())?.result;
+    expect(result).toMatchObject({ value: '120', vintage: 'estimate' });
+    expect(result?.inputIds?.toSorted()).toEqual(values.map(({ id }) => id).toSorted());
+  });
+
   it('needs only the districts that were given a plan', async () => {
     const { world, indicatorId, report, row, BT, BD } = await withDistricts();
     await report(BT, '60');

@@ -135,6 +135,8 @@ export const Origins = z.object({
       quote: z.number().int().nullable(),
       /** Of a change that Plenum computed: the index in `quotes` of the figure of the year before. */
       baseQuote: z.number().int().nullable(),
+      /** Of a result that Plenum computed: the figures that it used, each with its index in `quotes`. */
+      inputs: z.array(z.object({ label: WordsSchema, quote: z.number().int().nullable() })).optional(),
     }),
   ),
 });

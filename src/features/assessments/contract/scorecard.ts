@@ -50,7 +50,7 @@ const BaselineAttainment = z.object({
 });
 
 const Result = z.object({
-  /** Null for computed figures, like kind, vintage and version. */
+  /** Null for computed figures, like the version. Their kind and vintage are `estimate` if any input is one, else null. */
   valueId: Id.nullable(),
   value: DecimalString.nullable(),
   noFigureReason: z.enum(NO_FIGURE_REASONS).nullable(),
@@ -76,6 +76,8 @@ const Result = z.object({
   unitCount: z.number().int().default(1),
   /** How many child units have not reported yet; only for totals. */
   owing: z.number().int().default(0),
+  /** Of a computed figure: the values that it was computed from. Absent for more than 60, and in older snapshots. */
+  inputIds: z.array(Id).optional(),
 });
 
 /** Change from the previous year: `percent` for levels, `points` for indicators that are percentages themselves. */

@@ -154,6 +154,9 @@ const ofValue = (value: Value): Figure => ({
   stated: value.stated,
 });
 
+/** Twelve months of every commune are too many to store with each row, or to read. */
+const MAX_INPUTS = 60;
+
 const ofMade = (one: Made): Figure => ({
   valueId: null,
   value: one.value,
@@ -161,8 +164,8 @@ const ofMade = (one: Made): Figure => ({
   numerator: one.numerator,
   denominator: one.denominator,
   period: one.ofPart ?? one.period,
-  kind: null,
-  vintage: null,
+  kind: one.isEstimate ? 'estimate' : null,
+  vintage: one.isEstimate ? 'estimate' : null,
   version: null,
   illustrative: one.illustrative,
   note: null,
@@ -173,6 +176,7 @@ const ofMade = (one: Made): Figure => ({
   madeOf: one.madeOf,
   unitCount: one.unitCount,
   owing: one.owing,
+  ...(one.inputIds.length <= MAX_INPUTS && { inputIds: one.inputIds }),
   stated: [],
 });
 

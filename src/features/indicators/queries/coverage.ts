@@ -7,6 +7,9 @@ import { type Cell, effectiveKey } from '../rules/year-figures.ts';
 export type Coverage = {
   /** How many units are expected in the total, and have neither a figure nor a reason. */
   missing: number;
+  /** The reported figures in the total; for a reported figure, itself. */
+  valueIds: string[];
+  hasEstimate: boolean;
 };
 
 const isFigure = sql`v.superseded_at is null and v.kind <> 'forecast' and v.value is not null`;
@@ -61,7 +64,8 @@ export const mapCoverage = async (
       join org_unit o on o.body_id = plenum_body() and o.parent_id = n.id
       where exists (select ${storedTotal(unit, period)}) and not exists (select ${ownValue(unit, period)} and ${isFigure})),
     answered as materialized (
-      select n.*, own.id is not null or exists (select ${storedTotal(unit, period)}) as is_included
+      select n.*, own.id as value_id, 'estimate' in (own.kind, own.vintage) as is_estimate,
+        own.id is not null or exists (select ${storedTotal(unit, period)}) as is_included
       from node n join cell c using (key)
       left join lateral (
         select v.id, v.kind, v.vintage ${ownValue(unit, period)} and ${isFigure}
@@ -95,7 +99,9 @@ export const mapCoverage = async (
       select n.key from node n join cell c using (key)
       join report_due d on d.body_id = plenum_body() and d.unit_id = n.id and d.indicator_id = c.indicator_id and d.period = c.period
       where n.parent_id is not null)
-    select key, case when key in (select key from with_dues) then 0 else coalesce(min(m.units), 0)::int end as missing
+    select key, case when key in (select key from with_dues) then 0 else coalesce(min(m.units), 0)::int end as missing,
+      coalesce(jsonb_agg(value_id order by id) filter (where value_id is not null), '[]') as "valueIds",
+      coalesce(bool_or(is_estimate), false) as "hasEstimate"
     from answered left join missing m using (key) group by key`.execute(db);
   return new Map(rows.map(({ key, ...coverage }) => [key, coverage]));
 };

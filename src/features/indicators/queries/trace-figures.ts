@@ -9,6 +9,10 @@ type Traceable = Pick<EffectiveValue, 'indicatorId' | 'unitId' | 'period' | 'how
 export type Trace = {
   /** The number of units below that have not reported yet. */
   owing: number;
+  /** The reported figures that it was computed from. */
+  inputIds: string[];
+  /** True if any of them is an estimate. */
+  isEstimate: boolean;
 };
 
 export const traceFigures = async <T extends Traceable>(
@@ -30,6 +34,11 @@ export const traceFigures = async <T extends Traceable>(
       coverage.get(effectiveKey(one.indicatorId, one.unitId, one.period)),
     );
     const owed = due.get(effectiveKey(figure.indicatorId, figure.unitId, figure.period)) ?? 0;
-    return { ...figure, owing: Math.max(owed, ...inputs.map((one) => one?.missing ?? 0)) };
+    return {
+      ...figure,
+      owing: Math.max(owed, ...inputs.map((one) => one?.missing ?? 0)),
+      inputIds: [...new Set(inputs.flatMap((one) => one?.valueIds ?? []))],
+      isEstimate: inputs.some((one) => one?.hasEstimate),
+    };
   });
 };

@@ -3,7 +3,7 @@ import { Button, CloseButton } from '@mantine/core';
 import type { Editor } from '@tiptap/core';
 import { NodeSelection } from '@tiptap/pm/state';
 import { useEditorState } from '@tiptap/react';
-import { useEffect, useRef } from 'react';
+import { Fragment, useEffect, useRef } from 'react';
 import { contract } from '../../../features/announcements/contract.ts';
 import { upperFirst } from '../../../kernel/format.ts';
 import { PassageQuote } from '../../components/passage-quote.tsx';
@@ -80,11 +80,23 @@ function Origin({ announcementId, factId, text }: { announcementId: string; fact
               <span className="muted">({fact.label[lang]})</span>
             </p>
             {quote && <PassageQuote {...quote} />}
+            {fact.inputs && <p>{t('originInputs')}</p>}
+            {fact.inputs?.map(({ label, quote: at }) => {
+              const passage = quotes[at ?? -1];
+              return (
+                <Fragment key={label.vi}>
+                  <p className="small">
+                    <b>{label[lang]}</b> {!passage && <span className="muted">{t('originNoDocument')}</span>}
+                  </p>
+                  {passage && <PassageQuote {...passage} />}
+                </Fragment>
+              );
+            })}
             {base && <PassageQuote {...base} />}
             <p className="small muted">
               {isCount && t('originCounted')}
               {fact.isComputed && `${t('originComputed')} `}
-              {!isCount && !quote && `${t('originNoDocument')} `}
+              {!isCount && !quote && !fact.inputs && `${t('originNoDocument')} `}
               {fact.reportedBy && t('originBy', { name: fact.reportedBy.name })}
             </p>
           </>

@@ -49,7 +49,10 @@ type ResultsProps = Pick<Props, 'content' | 'onChange' | 'onClose'> & {
 /** A plan is quoted only on request, in the editor: it would double the list. */
 const quoteFinder = ({ facts, quotes }: Origins = { facts: [], quotes: [] }) => {
   const indexes = new Map(
-    facts.map(({ id, part, quote, baseQuote }) => [id, part === 'plan' ? [] : [quote, baseQuote]]),
+    facts.map(({ id, part, quote, baseQuote, inputs = [] }) => [
+      id,
+      part === 'plan' ? [] : [quote, ...inputs.map((one) => one.quote), baseQuote],
+    ]),
   );
   return ({ factIds }: ResultItem): Origins['quotes'] =>
     [...new Set(factIds.flatMap((id) => indexes.get(id) ?? []))].flatMap((at) => quotes[at ?? -1] ?? []);
