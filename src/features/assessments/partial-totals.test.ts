@@ -127,3 +127,15 @@ describe('a total over districts without due dates', () => {
     expect(await row()).toMatchObject(RATED);
   });
 });
+
+it('lists a total of districts that exceeds the province’s own figure by more than rounding', async () => {
+  const { report, overview, TINH, BT, BD } = await withDistricts();
+  await report(TINH, '100');
+  await report(BT, '60');
+  await report(BD, '41');
+  expect((await overview()).findings).toEqual([]);
+  await report(BD, '65');
+  expect((await overview()).findings).toMatchObject([
+    { code: 'two_values', message: { vi: 'MUOI: 2 đơn vị cộng lại là 125, lớn hơn số chung 100' } },
+  ]);
+});

@@ -19,6 +19,7 @@ export { lockReporting } from './queries/locked-cells.ts';
 export { openRestated } from './queries/restated.ts';
 export { findDocumentHeads, toSource } from './queries/sources.ts';
 export { findWithFigures, listUnitsBelow } from './queries/stored-values.ts';
+export { listUnitSums } from './queries/totals.ts';
 export { findTouched, type Touched } from './queries/touched.ts';
 export { type Trace, traceFigures } from './queries/trace-figures.ts';
 export { type DatedUnit, findUnits, getRootUnit, listAllUnits, listUnitCodes } from './queries/units.ts';

@@ -105,6 +105,32 @@ export const twoValues = (
   return null;
 };
 
+/** Estimates and rounded figures of many units rarely add up exactly. */
+const SUM_TOLERANCE = '1.02';
+
+/** The units below add up to more than the figure of the whole. Less is usual: not every unit reports. */
+export const unitsExceedWhole = (
+  row: Pick<ScorecardRow, 'name' | 'targetId' | 'indicator'>,
+  whole: Figure,
+  { total, unitCount }: { total: string; unitCount: number },
+): Finding | null => {
+  const { value } = whole;
+  if (value === null || decimal(value).isNegative() || decimal(value).times(SUM_TOLERANCE).gte(total))
+    return null;
+  return {
+    code: 'two_values',
+    message: {
+      vi: `${row.name.vi}: ${unitCount} đơn vị cộng lại là ${formatDecimal(total)}, lớn hơn số chung ${formatDecimal(value)}`,
+      en: `${row.name.en}: the total of ${unitCount} ${unitCount === 1 ? 'unit' : 'units'} is ${formatDecimal(total, 'en')}, more than the ${formatDecimal(value, 'en')} of the whole`,
+    },
+    detail: { vi: 'tính trùng hoặc khác phạm vi?', en: 'counted twice, or another scope?' },
+    targetId: row.targetId,
+    indicatorId: row.indicator?.id ?? null,
+    valueIds: [whole.id],
+    sources: sourcesOf(whole),
+  };
+};
+
 const BASELINE_OF: Partial<Record<StatedType, BaselineName>> = {
   pct_of_plan: 'plan',
   pct_of_central_estimate: 'central',

@@ -2,7 +2,7 @@ import { getPeriod, samePeriodBefore } from '../../../kernel/period.ts';
 import { asTypedFigure } from '../../../kernel/typed-figures.ts';
 import type { Context } from '../../../store/context.ts';
 import { chooseYearResults, listFigures } from '../../document-figures/index.ts';
-import { selectValues, type Value } from '../../indicators/index.ts';
+import { listUnitSums, selectValues, type Value } from '../../indicators/index.ts';
 import type { Finding, ScorecardRow } from '../contract.ts';
 import {
   declaredDiffers,
@@ -12,6 +12,7 @@ import {
   twoValues,
   typedKept,
   typedReplaced,
+  unitsExceedWhole,
 } from '../rules.ts';
 import { dropSettled } from './drop-settled.ts';
 import type { Figures } from './load-rows.ts';
@@ -72,14 +73,13 @@ export const findContradictions = async (
   const subjects = rows
     .flatMap((row): Subject[] => [row, ...row.parts])
     .flatMap((row) => (row.indicator ? [{ ...row, indicator: row.indicator }] : []));
-  const versions = subjects.length
-    ? await selectValues(db, {
-        indicatorIds: [...new Set(subjects.map((row) => row.indicator.id))],
-        unitIds: [...new Set(subjects.map((row) => row.unit.id))],
-        periods: [...new Set(subjects.map((row) => row.period))],
-        allVersions: true,
-      })
-    : [];
+  const cells = {
+    indicatorIds: [...new Set(subjects.map((row) => row.indicator.id))],
+    unitIds: [...new Set(subjects.map((row) => row.unit.id))],
+    periods: [...new Set(subjects.map((row) => row.period))],
+  };
+  const versions = subjects.length ? await selectValues(db, { ...cells, allVersions: true }) : [];
+  const sums = await listUnitSums(db, cells);
   const unsettled = await dropSettled({ db }, versions);
   const own = (row: (typeof subjects)[number], values: readonly Value[]): Value[] =>
     values.filter(
@@ -93,7 +93,13 @@ export const findContradictions = async (
     const two = typedReplaced(row, own(row, versions)) ?? twoValues(row, own(row, unsettled));
     if (!figure) return two ? [two] : [];
     const stated = statedChangeDiffers(row, figure);
-    return [two, stated].filter((one) => one !== null).concat(impliedPlanDiffers(row, figure));
+    const sum = sums.find(
+      (one) =>
+        one.indicatorId === row.indicator.id && one.unitId === row.unit.id && one.period === row.period,
+    );
+    return [two, stated, sum ? unitsExceedWhole(row, figure, sum) : null]
+      .filter((one) => one !== null)
+      .concat(impliedPlanDiffers(row, figure));
   });
   const typed = await typedFindings({ db }, subjects);
   return [...growthFindings(subjects, figures), ...typed, ...perRow, ...declaredDiffers(rows)];

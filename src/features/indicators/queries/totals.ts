@@ -138,3 +138,17 @@ export const listIllustrative = async (
       }`.execute(db);
   return new Set(rows.map(({ key }) => key));
 };
+
+/** The sums over the units below these, along the main hierarchy, whether or not they have figures of their own. */
+export const listUnitSums = async (
+  db: Db,
+  cells: { indicatorIds: readonly string[]; unitIds: readonly string[]; periods: readonly string[] },
+) =>
+  (
+    await sql<{ indicatorId: string; unitId: string; period: string; total: string; unitCount: number }>`
+      select t.indicator_id as "indicatorId", t.unit_id as "unitId", t.period, t.total, t.unit_count as "unitCount"
+      from unit_total t join indicator i on i.body_id = t.body_id and i.id = t.indicator_id and i.unit_aggregation = 'sum'
+      where t.body_id = plenum_body() and t.hierarchy_id = main_hierarchy() and t.how = 'units' and t.total is not null
+        and t.indicator_id = any(cast(${cells.indicatorIds} as uuid[])) and t.unit_id = any(cast(${cells.unitIds} as uuid[]))
+        and t.period = any(cast(${cells.periods} as text[]))`.execute(db)
+  ).rows;
