@@ -6,7 +6,7 @@ import { endpoint } from '../../kernel/endpoint.ts';
 import { AREAS, BANDS, WordsSchema } from '../../kernel/figures.ts';
 import { PeriodCode } from '../../kernel/period.ts';
 import { Day, Id, Instant, Year } from '../../kernel/schemas.ts';
-import { FactState, Frame, SAVED_AS } from '../readings/contract.ts';
+import { FactState, Frame, contract as readings, SAVED_AS } from '../readings/contract.ts';
 
 /** A figure as stated in a document. */
 export const Stated = z.object({
@@ -168,7 +168,7 @@ export const Question = z.object({
       act: z.enum(ANSWER_ACTS),
       /** The index in `figures` to which the answer refers. */
       figure: z.number().int().nullable(),
-      /** The resulting decisions on the facts of the readings, to be sent to saveDecisions. */
+      /** The resulting decisions on the facts of the readings, to be sent to answerQuestions. */
       decisions: z.array(Decision),
     }),
   ),
@@ -217,7 +217,7 @@ export const PlanChoice = z.object({
   figure: QuestionFigure,
   /** Null where it is no target. */
   column: z.string().nullable(),
-  /** Sent to saveDecisions, it makes the plan a target, or takes it out of them. */
+  /** Sent to answerQuestions, it makes the plan a target, or takes it out of them. */
   decision: Decision,
 });
 export type PlanChoice = z.output<typeof PlanChoice>;
@@ -293,6 +293,20 @@ export const contract = {
       readingId: Id.optional(),
     }),
     output: YearPapers,
+  }),
+  answerQuestions: endpoint({
+    method: 'POST',
+    path: '/api/year-papers/answer',
+    permission: 'readings.write',
+    summary:
+      'Store the decisions of an answer in all its readings, or in none if one of their facts was decided meanwhile',
+    input: z.object({
+      papers: z
+        .array(readings.saveDecisions.input.pick({ since: true, decisions: true }).extend({ readingId: Id }))
+        .min(1)
+        .max(200),
+    }),
+    output: z.object({ papers: z.array(YearPaper.pick({ readingId: true, revision: true })) }),
   }),
   saveYearPapers: endpoint({
     method: 'POST',

@@ -64,6 +64,18 @@ export const listLockedTargetIds = async (
   return new Set(rows.map(({ id }) => id));
 };
 
+/** Returns their statuses. Locks in the order of the ids, so that two requests cannot deadlock. */
+export const lockReadings = async (db: Kysely<Database>, ids: readonly string[]) => {
+  const rows = await db
+    .selectFrom('reading')
+    .select(['id', 'status'])
+    .where('id', 'in', ids)
+    .orderBy('id')
+    .forNoKeyUpdate()
+    .execute();
+  return new Map(rows.map(({ id, status }) => [id, status]));
+};
+
 export const getBodyKind = async ({ db, body }: Context): Promise<string> =>
   (await db.selectFrom('body').select('kind').where('id', '=', body.id).executeTakeFirstOrThrow()).kind;
 

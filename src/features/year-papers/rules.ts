@@ -1,6 +1,7 @@
 // Compares the documents of a year, without a database: what each contains, the questions to the user, and the result
 // of the year.
 export * from './rules/adjustments.ts';
+export * from './rules/answer-request.ts';
 export { listYearResults } from './rules/ask-between.ts';
 export { decidesFigures } from './rules/ask-within.ts';
 export * from './rules/columns.ts';

@@ -2,7 +2,7 @@
 // too.
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import { type MeasureFact, contract as readings, type SavedAs } from '../../../features/readings/contract.ts';
+import type { MeasureFact, SavedAs } from '../../../features/readings/contract.ts';
 import { decideSavedAs } from '../../../features/readings/rules.ts';
 import {
   contract,
@@ -10,6 +10,7 @@ import {
   type Question,
   type YearPapers,
 } from '../../../features/year-papers/contract.ts';
+import { toAnswerRequest } from '../../../features/year-papers/rules.ts';
 import { call } from '../../client.ts';
 import { toastProblem } from '../../components/undo-toast.tsx';
 import type { Answering } from './question-card.tsx';
@@ -27,12 +28,7 @@ export const useAnswers = ({ papers }: YearPapers) => {
     setAnswering(at);
     let isSaved = true;
     try {
-      for (const [id, ofReading] of Map.groupBy(decisions, ({ readingId }) => readingId))
-        await call(readings.saveDecisions, {
-          id,
-          since: papers.find(({ readingId }) => readingId === id)?.revision ?? 0,
-          decisions: ofReading.map(({ factId, state }) => ({ factId, state })),
-        });
+      await call(contract.answerQuestions, toAnswerRequest(papers, decisions));
     } catch (error) {
       isSaved = false;
       toastProblem(error);

@@ -1,0 +1,112 @@
+// Giving and changing answers, and what becomes of them when the documents change.
+import { describe, expect, it } from 'vitest';
+import { openSharedApp } from '../../../test/harness/index.ts';
+import { must } from '../../../test/harness/read-documents.ts';
+import { startReading } from '../../../test/harness/reading.ts';
+import { firstOf, itemAt } from '../../kernel/must-get.ts';
+import { contract as readings } from '../readings/contract.ts';
+import { contract, type Question, type QuestionKind, type YearPapers } from './contract.ts';
+import { toAnswerRequest } from './rules.ts';
+
+const { newWorld } = await openSharedApp();
+
+const RESOLUTION = `NGHỊ QUYẾT
+Về nhiệm vụ năm 2024
+
+Các chỉ tiêu chủ yếu năm 2024:
+- Thu ngân sách nhà nước 4.200 tỷ đồng`;
+const report = (day: string, text: string, place = '') =>
+  `Ngày ${day}\nBÁO CÁO\nKết quả năm 2024${place}\n\n${text}`;
+const revenue = (amount: string) => `Thu ngân sách nhà nước năm 2024 đạt ${amount} tỷ đồng.`;
+const DECEMBER = report('20 tháng 12 năm 2024', revenue('4.350'));
+const JANUARY = report('15 tháng 1 năm 2025', revenue('4.410'));
+
+const getQuestion = ({ questions }: YearPapers, kind: QuestionKind): Question =>
+  firstOf(questions.filter((one) => one.kind === kind));
+
+const requestOf = (page: YearPapers, kind: QuestionKind, answerId: string) =>
+  toAnswerRequest(
+    page.papers,
+    firstOf(getQuestion(page, kind).answers.filter(({ id }) => id === answerId)).decisions,
+  );
+
+const openYear = async (...documents: string[]) => {
+  const world = await newWorld();
+  await startReading(world, RESOLUTION);
+  const ids: string[] = [];
+  for (const text of documents) ids.push(await startReading(world, text));
+  const list = async () => must(await world.call('nga', contract.listYearPapers, { year: 2024 }));
+  return {
+    world,
+    lastId: itemAt(ids, ids.length - 1),
+    list,
+    getResult: async () => (await list()).columns[0]?.result?.value,
+    listChosen: async () => (await list()).questions.map(({ kind, chosen }) => [kind, chosen]),
+    answer: async (kind: QuestionKind, answerId: string) =>
+      must(await world.call('nga', contract.answerQuestions, requestOf(await list(), kind, answerId))),
+    save: async () => {
+      const papers = (await list()).papers
+        .filter(({ status }) => status === 'draft')
+        .map(({ readingId, revision }) => ({ readingId, expectedRevision: revision }));
+      must(await world.call('nga', contract.saveYearPapers, { year: 2024, papers, adoptedOn: '2023-12-08' }));
+    },
+  };
+};
+
+describe('an answer about two documents', () => {
+  it('is recorded for both', async () => {
+    const year = await openYear(DECEMBER, JANUARY);
+    expect((await year.answer('two_papers', 'use-older')).papers).toMatchObject([
+      { revision: 1 },
+      { revision: 1 },
+    ]);
+    expect((await year.world.events()).slice(-2)).toMatchObject([
+      { verb: 'readings.decide' },
+      { verb: 'readings.decide' },
+    ]);
+    expect(await year.getResult()).toBe('4350');
+  });
+
+  it('changes neither when one was removed meanwhile', async () => {
+    const { world, list, lastId, getResult } = await openYear(DECEMBER, JANUARY);
+    const request = requestOf(await list(), 'two_papers', 'use-newer');
+    must(await world.call('nga', readings.throwAwayReading, { id: lastId }));
+    expect(await world.call('nga', contract.answerQuestions, request)).toMatchObject({
+      status: 409,
+      body: { reason: 'question_changed' },
+    });
+    expect((await list()).papers.map(({ revision }) => revision)).toEqual([0, 0]);
+    expect(await getResult()).toBe('4350');
+  });
+
+  it('is refused when the opposite one arrives at the same time', async () => {
+    const { world, list, listChosen } = await openYear(DECEMBER, JANUARY);
+    const page = await list();
+    const answers = ['use-older', 'use-newer'];
+    const responses = await Promise.all(
+      answers.map((id) => world.call('nga', contract.answerQuestions, requestOf(page, 'two_papers', id))),
+    );
+    const statuses = responses.map(({ status }) => status);
+    expect(statuses.toSorted()).toEqual([200, 409]);
+    expect(await listChosen()).toEqual([['two_papers', answers[statuses.indexOf(200)]]]);
+  });
+
+  it('is stored although another fact was decided meanwhile', async () => {
+    const { world, list, lastId } = await openYear(DECEMBER, JANUARY);
+    const request = requestOf(await list(), 'two_papers', 'use-newer');
+    const decisions = [{ factId: 'other', state: { status: 'left_out' as const } }];
+    must(await world.call('nga', readings.saveDecisions, { id: lastId, since: 0, decisions }));
+    expect((await world.call('nga', contract.answerQuestions, request)).status).toBe(200);
+  });
+
+  it('is refused for other people and for bad input', async () => {
+    const { world, list } = await openYear(DECEMBER, JANUARY);
+    const request = requestOf(await list(), 'two_papers', 'use-newer');
+    expect((await world.call('mai', contract.answerQuestions, request)).status).toBe(403);
+    expect((await world.call('stranger', contract.answerQuestions, request)).status).toBe(404);
+    expect(await world.call('nga', contract.answerQuestions, { papers: [] })).toMatchObject({
+      status: 400,
+      body: { errors: [{ field: 'papers' }] },
+    });
+  });
+});
