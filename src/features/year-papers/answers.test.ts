@@ -18,6 +18,8 @@ Các chỉ tiêu chủ yếu năm 2024:
 const report = (day: string, text: string, place = '') =>
   `Ngày ${day}\nBÁO CÁO\nKết quả năm 2024${place}\n\n${text}`;
 const revenue = (amount: string) => `Thu ngân sách nhà nước năm 2024 đạt ${amount} tỷ đồng.`;
+const SALT = 'Sản lượng muối năm 2024 đạt 8.400 tấn.';
+const ELSEWHERE = ' của tỉnh Sơn Trà';
 const DECEMBER = report('20 tháng 12 năm 2024', revenue('4.350'));
 const JANUARY = report('15 tháng 1 năm 2025', revenue('4.410'));
 
@@ -109,4 +111,12 @@ describe('an answer about two documents', () => {
       body: { errors: [{ field: 'papers' }] },
     });
   });
+});
+
+it('keeps the answer about the place for figures that wait after a partial save', async () => {
+  const rival = report('20 tháng 12 năm 2024', `${revenue('4.410')} ${SALT}`, ELSEWHERE);
+  const year = await openYear(DECEMBER, rival);
+  await year.answer('place', 'own');
+  await year.save();
+  expect((await year.listChosen()).filter(([, chosen]) => !chosen)).toEqual([['two_papers', null]]);
 });

@@ -121,7 +121,10 @@ export const continueReading = async (
     .where('reading_id', '=', from.readingId)
     .where('fact_id', 'in', [...waits])
     .execute();
-  const changed = decisions.filter(({ state }) => (state as FactState).fact || (state as FactState).link);
+  const changed = decisions.filter(({ state }) => {
+    const { fact, link, side, unitId } = state as FactState;
+    return fact || link || side || unitId;
+  });
   if (changed.length)
     await db
       .insertInto('reading_decision')
