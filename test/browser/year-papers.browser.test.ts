@@ -39,6 +39,10 @@ it('reads all documents of a year, asks one question, and fills the overview', a
     await button('Dùng 2.310 tỷ đồng').click();
     await page.getByText('Không số nào bị giữ lại').waitFor();
     await adoption.waitFor();
+    await page.locator('summary', { hasText: /đã trả lời/i }).click();
+    await press(page, /^Đổi: /);
+    await button('Dùng 2.310 tỷ đồng').click();
+    await page.getByText('Không số nào bị giữ lại').waitFor();
     await page.locator('.year-targets li', { hasText: 'xuất khẩu' }).getByText('Xấp xỉ đạt').waitFor();
     await button('Đã thông qua').click();
     await page.getByLabel('Ngày thông qua').fill('09/12/2022');

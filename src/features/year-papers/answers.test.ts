@@ -18,6 +18,8 @@ Các chỉ tiêu chủ yếu năm 2024:
 const report = (day: string, text: string, place = '') =>
   `Ngày ${day}\nBÁO CÁO\nKết quả năm 2024${place}\n\n${text}`;
 const revenue = (amount: string) => `Thu ngân sách nhà nước năm 2024 đạt ${amount} tỷ đồng.`;
+const undated = (amount: string) =>
+  `Ngân sách khởi sắc\n\nThu ngân sách nhà nước cả năm đạt ${amount} tỷ đồng.`;
 const SALT = 'Sản lượng muối năm 2024 đạt 8.400 tấn.';
 const ELSEWHERE = ' của tỉnh Sơn Trà';
 const DECEMBER = report('20 tháng 12 năm 2024', revenue('4.350'));
@@ -46,6 +48,11 @@ const openYear = async (...documents: string[]) => {
     listChosen: async () => (await list()).questions.map(({ kind, chosen }) => [kind, chosen]),
     answer: async (kind: QuestionKind, answerId: string) =>
       must(await world.call('nga', contract.answerQuestions, requestOf(await list(), kind, answerId))),
+    reopen: async (kind: QuestionKind) => {
+      const page = await list();
+      const request = toAnswerRequest(page.papers, getQuestion(page, kind).reopening);
+      must(await world.call('nga', contract.answerQuestions, request));
+    },
     save: async () => {
       const papers = (await list()).papers
         .filter(({ status }) => status === 'draft')
@@ -54,6 +61,8 @@ const openYear = async (...documents: string[]) => {
     },
   };
 };
+
+type Year = Awaited<ReturnType<typeof openYear>>;
 
 describe('an answer about two documents', () => {
   it('is recorded for both', async () => {
@@ -119,4 +128,63 @@ it('keeps the answer about the place for figures that wait after a partial save'
   await year.answer('place', 'own');
   await year.save();
   expect((await year.listChosen()).filter(([, chosen]) => !chosen)).toEqual([['two_papers', null]]);
+});
+
+describe('changing an answer', () => {
+  const correct = async ({ world, lastId: id }: Year, change: { value: string }) => {
+    const { facts, revision, decisions } = must(await world.call('nga', readings.getReading, { id }));
+    const read = firstOf(facts.filter((one) => one.kind === 'measure'));
+    const state = decisions.find(({ factId }) => factId === read.id)?.state;
+    const fact = { ...(state?.fact?.kind === 'measure' ? state.fact : read), ...change };
+    const decision = { factId: read.id, state: { ...state, status: 'accepted' as const, fact } };
+    must(await world.call('nga', readings.saveDecisions, { id, since: revision, decisions: [decision] }));
+  };
+  const listValues = async ({ list }: Year, kind: QuestionKind) =>
+    getQuestion(await list(), kind).figures.map(({ value }) => value);
+
+  it.each(['use-older', 'use-newer'])('%s keeps a correction of the figure', async (answerId) => {
+    const year = await openYear(DECEMBER, report('15 tháng 1 năm 2025', revenue('4.140')));
+    await correct(year, { value: '4410' });
+    await year.answer('two_papers', answerId);
+    await year.reopen('two_papers');
+    expect(await year.listChosen()).toEqual([['two_papers', null]]);
+    expect(await listValues(year, 'two_papers')).toEqual(['4350', '4410']);
+  });
+
+  it.each(['use-older', 'use-newer'])('%s keeps the answer about the place', async (answerId) => {
+    const year = await openYear(DECEMBER, report('15 tháng 1 năm 2025', revenue('4.410'), ELSEWHERE));
+    await year.answer('place', 'own');
+    const before = await year.listChosen();
+    await year.answer('two_papers', answerId);
+    expect(await year.listChosen()).toContainEqual(['place', 'own']);
+    await year.reopen('two_papers');
+    expect(await year.listChosen()).toEqual(before);
+  });
+
+  it.each([
+    ['place', 'own', report('15 tháng 1 năm 2025', revenue('4.140'), ELSEWHERE)],
+    ['place', 'document_only', report('15 tháng 1 năm 2025', revenue('4.140'), ELSEWHERE)],
+    ['year', 'use', undated('4.140')],
+    ['year', 'drop', undated('4.140')],
+  ] as const)('about the %s from %s keeps a later correction', async (kind, answerId, text) => {
+    const year = await openYear(text);
+    await year.answer(kind, answerId);
+    await correct(year, { value: '4410' });
+    // Correcting a dropped figure uses it again.
+    if (answerId === 'drop') await year.answer(kind, answerId);
+    await year.reopen(kind);
+    expect(await year.listChosen()).toEqual([[kind, null]]);
+    expect(await listValues(year, kind)).toEqual(['4410']);
+  });
+
+  it('against a saved figure asks again', async () => {
+    const year = await openYear(DECEMBER);
+    await year.save();
+    await startReading(year.world, JANUARY);
+    for (const answerId of ['use-older', 'use-newer']) {
+      await year.answer('two_papers', answerId);
+      await year.reopen('two_papers');
+      expect(await year.listChosen()).toEqual([['two_papers', null]]);
+    }
+  });
 });

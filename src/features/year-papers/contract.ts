@@ -174,6 +174,8 @@ export const Question = z.object({
   ),
   /** The answer that matches the current decisions of the readings. */
   chosen: z.string().nullable(),
+  /** The decisions that undo that answer and nothing else; of an open question, those that undo the next one. */
+  reopening: z.array(Decision),
 });
 export type Question = z.output<typeof Question>;
 

@@ -5,9 +5,9 @@ import type { FactState, ReviewFinding } from '../../readings/contract.ts';
 import type { Question } from '../contract.ts';
 import { type Figure, isPlan, keyOf, type Paper, toStated } from './paper.ts';
 import { quoteOf } from './quote.ts';
+import { type Answer, type Decision, listReopening } from './reopening.ts';
 
-export type Answer = Question['answers'][number];
-export type Decision = Answer['decisions'][number];
+export type { Decision };
 export type Papers = ReadonlyMap<string, Paper>;
 
 const decide = ({ readingId, fact }: Figure, state: FactState): Decision => ({
@@ -30,18 +30,24 @@ export const accept = (figure: Figure, more: Partial<FactState> = {}): Decision 
 };
 
 /** Saves the figure with its document only. */
-export const setApart = (figure: Figure): Decision =>
-  decide(figure, { status: 'accepted', link: { to: 'nothing' } });
+export const setApart = (figure: Figure): Decision => accept(figure, { link: { to: 'nothing' } });
+
+/** Assigns a figure to the body or to the year. Whether it is used is left to other questions. */
+export const claim = (figure: Figure, assigned: Pick<FactState, 'fact' | 'unitId'>): Decision =>
+  decide(figure, { ...figure.state, ...assigned });
 
 /** Says whether a side figure is the result of an indicator; the decision on the figure itself stays. */
-export const linkSide = (figure: Figure, side: FactState['side']): Decision =>
-  decide(figure, { ...figure.state, side });
+export const linkSide = (figure: Figure, side: FactState['side']): Decision => ({
+  ...decide(figure, { ...figure.state, side }),
+  isOfSide: true,
+});
 
-export const leaveOut = (figure: Figure): Decision => decide(figure, { status: 'left_out' });
+export const leaveOut = (figure: Figure): Decision =>
+  decide(figure, { ...accept(figure).state, status: 'left_out' });
 
 /** Saves the figure as withdrawn, with its corrections, so that a wrong choice can be reversed after saving. */
 export const withdraw = (figure: Figure): Decision =>
-  decide(figure, { ...accept(figure).state, status: 'left_out', notChosen: { indicatorId: figure.subject } });
+  decide(figure, { ...leaveOut(figure).state, notChosen: { indicatorId: figure.subject } });
 
 export const settle = (
   readingId: string,
@@ -105,6 +111,7 @@ export const ask = (papers: Papers, asked: Asked, isSettled: boolean): Drafted |
       waiting: new Set(held.map(keyOf)).size,
       answers,
       chosen: chosen?.id ?? null,
+      reopening: listReopening(papers, { kind: asked.kind, answers }, chosen),
     },
   };
 };

@@ -1,11 +1,12 @@
 // Questions about a single document: its place and year, targets with two levels, inconsistent or uncertain figures.
 
 import { firstOf, mustGet } from '../../../kernel/must-get.ts';
-import type { FactState, ReviewFinding } from '../../readings/contract.ts';
-import { SURE } from '../../readings/rules.ts';
+import type { ReviewFinding } from '../../readings/contract.ts';
+import { isNotChosen } from '../../readings/rules.ts';
 import {
   accept,
   ask,
+  claim,
   type Decision,
   type Drafted,
   leaveOut,
@@ -18,13 +19,6 @@ import { isSameFigure } from './same-figure.ts';
 
 const isOpen = ({ state }: Figure): boolean => state.status === 'open';
 const SHOWN_OF_PAPER = 3;
-
-/** Assigns a figure to the body or to the year; an uncertain one still has to be reviewed. */
-const claim = (figure: Figure, assigned: Partial<FactState>): Decision => {
-  const accepted = accept(figure, assigned);
-  if (figure.fact.confidence >= SURE) return accepted;
-  return { ...accepted, state: { ...accepted.state, status: 'open' } };
-};
 
 /** Leaves a figure with the place that its document names, also after it was claimed. */
 const disclaim = ({ state: { unitId, ...state }, ...figure }: Figure): Decision =>
@@ -69,7 +63,7 @@ export const askPlaces = (papers: Papers, drafts: readonly Paper[]): (Drafted | 
           },
         ],
       },
-      !figures.some(({ state }) => state.status === 'open' && !state.unitId),
+      !figures.some(({ state }) => (state.status === 'open' || isNotChosen(state)) && !state.unitId),
     );
   });
 };

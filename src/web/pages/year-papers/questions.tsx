@@ -47,12 +47,13 @@ export function Questions({ data, adoption }: Props) {
   const rememberPlace = useFocusAfterAnswer(answering !== null, open.length);
   const dropDetails = async () => {
     rememberPlace(details[0]);
-    if (await dropAll(details)) toastUndo(t('droppedDetails', { count }), () => reopen(details));
+    const saved = await dropAll(details);
+    if (saved) toastUndo(t('droppedDetails', { count }), () => reopen(details, saved));
   };
   const savePlan = async (question: Question, plan: EnteredPlan) => {
-    const isSaved = await enterPlan(question, plan);
-    if (isSaved) toastUndo(t('planEntered', { name: plan.indicator }), () => reopen([question]));
-    return isSaved;
+    const saved = await enterPlan(question, plan);
+    if (saved) toastUndo(t('planEntered', { name: plan.indicator }), () => reopen([question], saved));
+    return saved !== null;
   };
   const toCard = (question: Question) => (
     <QuestionCard

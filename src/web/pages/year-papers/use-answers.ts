@@ -15,7 +15,8 @@ import { call } from '../../client.ts';
 import { toastProblem } from '../../components/undo-toast.tsx';
 import type { Answering } from './question-card.tsx';
 
-type Decision = Question['answers'][number]['decisions'][number];
+type Decision = Question['reopening'][number];
+type Revisions = Parameters<typeof toAnswerRequest>[0];
 
 const decisionsOf = ({ answers }: Question, answerId: string): Decision[] =>
   answers.find(({ id }) => id === answerId)?.decisions ?? [];
@@ -23,32 +24,31 @@ const decisionsOf = ({ answers }: Question, answerId: string): Decision[] =>
 export const useAnswers = ({ papers }: YearPapers) => {
   const queries = useQueryClient();
   const [answering, setAnswering] = useState<Answering>(null);
-  /** Resolves to whether all were saved. */
-  const send = async (at: NonNullable<Answering>, decisions: readonly Decision[]) => {
+  /** Resolves to the new revisions, or to null if nothing was saved. */
+  const send = async (
+    at: NonNullable<Answering>,
+    decisions: readonly Decision[],
+    since: Revisions = papers,
+  ): Promise<Revisions | null> => {
     setAnswering(at);
-    let isSaved = true;
-    try {
-      await call(contract.answerQuestions, toAnswerRequest(papers, decisions));
-    } catch (error) {
-      isSaved = false;
+    const saved = await call(contract.answerQuestions, toAnswerRequest(since, decisions)).catch((error) => {
       toastProblem(error);
-    }
+      return null;
+    });
     await queries.invalidateQueries({
       predicate: ({ queryKey }) =>
         [contract.listYearPapers.path, '/api/readings'].some((path) => String(queryKey[0]).startsWith(path)),
     });
     setAnswering(null);
-    return isSaved;
+    return saved?.papers ?? null;
   };
-  /** Reopens questions by resetting all decisions of their answers. */
-  const reopen = (questions: readonly Question[]) => {
-    const all = questions.flatMap(({ answers }) => answers.flatMap(({ decisions }) => decisions));
-    const once = new Map(all.map((one) => [`${one.readingId} ${one.factId}`, one]));
-    return send(
+  /** `since`: for questions that were loaded before their answer, the revisions that it returned. */
+  const reopen = (questions: readonly Question[], since?: Revisions) =>
+    send(
       { questionId: '', answerId: '' },
-      [...once.values()].map((one) => ({ ...one, state: { status: 'open' } })),
+      questions.flatMap(({ reopening }) => reopening),
+      since,
     );
-  };
   return {
     answering,
     reopen,
