@@ -41,6 +41,7 @@ export {
   /** @public */
   TaskGroupFact,
   UnreadPassage,
+  type Winner,
 } from './fact-contract.ts';
 export { Frame, type FrameChange, type FrameGroup, MOST_REFRAMED } from './frame-contract.ts';
 export { MOST_QUOTED } from './saved-figure-contract.ts';

@@ -182,11 +182,15 @@ export type SideForm = z.output<typeof SideForm>;
 
 export const FINDING_ANSWERS = ['other_period', 'other_basis', 'one_wrong', 'left_open'] as const;
 
-/** The decision on one fact or finding. A fact created by a user is contained in `fact`. */
 /** How a file joins a registered document: as a new version that replaces its figures, or beside them. */
 export const SAVED_AS = ['version', 'annex'] as const;
 export type SavedAs = (typeof SAVED_AS)[number];
 
+/** The result for which a figure was rejected. The rejection holds only while a document states that result. */
+const Winner = z.object({ indicatorId: Id, period: PeriodCode, value: DecimalString });
+export type Winner = z.output<typeof Winner>;
+
+/** The decision on one fact or finding. A fact created by a user is contained in `fact`. */
 export const FactState = z.object({
   status: z.enum(['open', 'accepted', 'left_out']),
   /** The fact as corrected or created by a user; replaces the extracted one. */
@@ -194,14 +198,14 @@ export const FactState = z.object({
   /** Absent: the suggestion is used if it is good enough. */
   link: FactLink.nullish(),
   /** The indicator that one form of the figure is the result of; null: none. Absent: only a certain match is used. */
-  side: z.object({ form: SideForm, indicatorId: Id.nullable() }).nullish(),
+  side: z.object({ form: SideForm, indicatorId: Id.nullable(), winner: Winner.optional() }).nullish(),
   /** The unit of the figure; absent: the whole body. */
   unitId: Id.nullish(),
   answer: z.enum(FINDING_ANSWERS).nullish(),
   /** The user chose this figure over that of a newer document, which is already saved. */
   isPreferred: z.boolean().nullish(),
   /** With `left_out`: another document's figure was chosen, and this one is saved as withdrawn, for this indicator. */
-  notChosen: z.object({ indicatorId: Id.nullable() }).nullish(),
+  notChosen: z.object({ indicatorId: Id.nullable(), winner: Winner.optional() }).nullish(),
   /** The adjusted plan that the figure states is not to be recorded in the resolution. */
   isDeclined: z.boolean().nullish(),
   /** Under the id `registered`, which is no fact: the answer for a reading whose number is in the register. */

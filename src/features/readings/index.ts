@@ -55,4 +55,4 @@ export { getWholeReading } from './verbs/get-reading.ts';
 export { startReading } from './verbs/readings.ts';
 export { addDocumentFigure } from './verbs/saved/add-figure.ts';
 export { correctDocumentFigure } from './verbs/saved/correct-figure.ts';
-export { withdrawDocumentFigures } from './verbs/saved/withdraw-figures.ts';
+export { withdrawFigures } from './verbs/saved/withdraw-figures.ts';

@@ -4,6 +4,7 @@ import { openSharedApp } from '../../../test/harness/index.ts';
 import { must } from '../../../test/harness/read-documents.ts';
 import { startReading } from '../../../test/harness/reading.ts';
 import { firstOf, itemAt } from '../../kernel/must-get.ts';
+import { contract as documentFigures } from '../document-figures/contract.ts';
 import { contract as readings } from '../readings/contract.ts';
 import { contract, type Question, type QuestionKind, type YearPapers } from './contract.ts';
 import { toAnswerRequest } from './rules.ts';
@@ -185,6 +186,84 @@ describe('changing an answer', () => {
       await year.answer('two_papers', answerId);
       await year.reopen('two_papers');
       expect(await year.listChosen()).toEqual([['two_papers', null]]);
+    }
+  });
+});
+
+describe('a rejected figure', () => {
+  const FORECAST = report('5 tháng 11 năm 2024', 'Thu ngân sách nhà nước năm 2024 ước đạt 4.100 tỷ đồng.');
+  const reject = async () => {
+    const year = await openYear(FORECAST, DECEMBER, JANUARY);
+    await year.answer('two_papers', 'use-newer');
+    return year;
+  };
+  const listResults = async (year: Year) => {
+    const before = await year.getResult();
+    await year.save();
+    return [before, await year.getResult()];
+  };
+  const getSavedId = async ({ world }: Year, value: string) => {
+    const { figures } = must(await world.call('nga', documentFigures.listDocumentFigures, {}));
+    return firstOf(figures.filter((one) => one.value === value)).id;
+  };
+
+  it('is used while the chosen document is removed', async () => {
+    const year = await reject();
+    const { world, lastId: id } = year;
+    must(await world.call('nga', readings.throwAwayReading, { id }));
+    must(await world.call('nga', readings.restoreReading, { id }));
+    expect(await year.listChosen()).toEqual([['two_papers', 'use-newer']]);
+    must(await world.call('nga', readings.throwAwayReading, { id }));
+    expect(await listResults(year)).toEqual(['4350', '4350']);
+  });
+
+  it('is used when the chosen one gets another period', async () => {
+    const year = await reject();
+    const { world, lastId: id } = year;
+    const { revision, groups } = must(await world.call('nga', readings.listReadingFrames, { id }));
+    const factIds = firstOf(groups).figures.map((one) => one.id);
+    const change = { id, expectedRevision: revision, factIds, period: '2023' };
+    must(await world.call('nga', readings.correctReadingFrame, change));
+    expect(await listResults(year)).toEqual(['4350', '4350']);
+  });
+
+  it.each([
+    ['place', 'own', 'document_only', report('15 tháng 1 năm 2025', revenue('4.410'), ELSEWHERE)],
+    ['year', 'use', 'drop', undated('4.410')],
+  ] as const)('is used when the %s of the chosen one is answered anew', async (kind, first, second, text) => {
+    const year = await openYear(DECEMBER, text);
+    await year.answer(kind, first);
+    await year.answer('two_papers', 'use-newer');
+    await year.reopen(kind);
+    await year.answer(kind, second);
+    expect(await listResults(year)).toEqual(['4350', '4350']);
+  });
+
+  it.each([
+    [{ place: 'tỉnh Sơn Trà' }, '4350'],
+    [{ period: '2023' }, '4350'],
+    [{ value: '4300' }, '4300'],
+  ])('after the saved choice is corrected to %j leaves %s', async (change, result) => {
+    const year = await reject();
+    await year.save();
+    const id = await getSavedId(year, '4410');
+    must(await year.world.call('nga', readings.correctDocumentFigure, { id, ...change }));
+    expect(await year.getResult()).toBe(result);
+  });
+
+  it('is restored when the saved choice is withdrawn, but not over a later result', async () => {
+    const year = await reject();
+    await year.save();
+    await startReading(year.world, report('25 tháng 1 năm 2025', revenue('4.420')));
+    await year.answer('two_papers', 'use-newer');
+    await year.save();
+    for (const [value, result] of [
+      ['4410', '4420'],
+      ['4420', '4350'],
+    ] as const) {
+      const ids = [await getSavedId(year, value)];
+      must(await year.world.call('nga', readings.withdrawDocumentFigures, { ids }));
+      expect(await year.getResult()).toBe(result);
     }
   });
 });

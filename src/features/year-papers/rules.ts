@@ -13,6 +13,7 @@ export * from './rules/paper.ts';
 export * from './rules/plan-choices.ts';
 export * from './rules/questions.ts';
 export * from './rules/rate-columns.ts';
+export * from './rules/rejections.ts';
 export * from './rules/repeated-plans.ts';
 export * from './rules/rival-pairs.ts';
 export * from './rules/setting.ts';

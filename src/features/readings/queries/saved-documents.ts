@@ -1,13 +1,18 @@
 import type { Kysely } from 'kysely';
 import type { Database } from '../../../store/tables.ts';
-import type { FactState, MeasureFact } from '../contract.ts';
+import type { FactState, MeasureFact, Winner } from '../contract.ts';
 import { isNotChosen } from '../rules.ts';
 import { unpackFacts } from './pack-facts.ts';
 import { listDecisions } from './readings.ts';
 import { listReplaced } from './replacements.ts';
 
 /** `link`: the user's choice in the review. */
-export type ReadMeasure = { fact: MeasureFact; link: FactState['link']; wasNotChosen: boolean };
+export type ReadMeasure = {
+  fact: MeasureFact;
+  link: FactState['link'];
+  wasNotChosen: boolean;
+  winner: Winner | undefined;
+};
 
 /** The measures as they were read. A document has several readings if some of its facts waited for an answer. */
 export const listReadMeasures = async (db: Kysely<Database>, documentId: string): Promise<ReadMeasure[]> => {
@@ -28,7 +33,7 @@ export const listReadMeasures = async (db: Kysely<Database>, documentId: string)
       const state = states.get(fact.id);
       const wasNotChosen = state !== undefined && isNotChosen(state);
       if (fact.kind === 'measure' && (state?.status !== 'left_out' || wasNotChosen))
-        measures.push({ fact, link: state?.link, wasNotChosen });
+        measures.push({ fact, link: state?.link, wasNotChosen, winner: state?.notChosen?.winner });
     }
   }
   return measures;

@@ -5,7 +5,7 @@ import { invalidField, Problem, ruleBroken } from '../../../kernel/problem.ts';
 import type { Context } from '../../../store/context.ts';
 import { type DocumentFigure, listFigures } from '../../document-figures/index.ts';
 import { readerOf } from '../../documents/index.ts';
-import { addDocumentFigure, correctDocumentFigure, withdrawDocumentFigures } from '../../readings/index.ts';
+import { addDocumentFigure, correctDocumentFigure, withdrawFigures } from '../../readings/index.ts';
 import type { Verb } from '../../slice.ts';
 import type { contract } from '../contract.ts';
 import { findSide, isTellingName, isYearResult, linkedValue } from '../search/linking.ts';
@@ -91,7 +91,7 @@ export const chooseResult: Verb<typeof contract.chooseResult> = async (ctx, inpu
         vi: `Kết quả đang dùng đi kèm số của “${other.name}” trong một văn bản được ưu tiên hơn; hãy sửa số đó ở trang văn bản`,
         en: `The result in use is stated with the figure of “${other.name}” in a document that has precedence; correct it there`,
       });
-    await withdrawDocumentFigures(ctx, { ids: [id] });
+    await withdrawFigures(ctx, [id]);
     withdrawnFigureIds.push(id);
   };
   // A document has one figure of an indicator for a period.

@@ -1,7 +1,7 @@
 // Converts an answer to decisions on the facts of the readings, so that the review of a single document shows the
 // same.
 import { mustGet } from '../../../kernel/must-get.ts';
-import type { FactState, ReviewFinding } from '../../readings/contract.ts';
+import type { FactState, ReviewFinding, Winner } from '../../readings/contract.ts';
 import type { Question } from '../contract.ts';
 import { type Figure, isPlan, keyOf, type Paper, toStated } from './paper.ts';
 import { quoteOf } from './quote.ts';
@@ -46,8 +46,15 @@ export const leaveOut = (figure: Figure): Decision =>
   decide(figure, { ...accept(figure).state, status: 'left_out' });
 
 /** Saves the figure as withdrawn, with its corrections, so that a wrong choice can be reversed after saving. */
-export const withdraw = (figure: Figure): Decision =>
-  decide(figure, { ...leaveOut(figure).state, notChosen: { indicatorId: figure.subject } });
+const withdraw = (figure: Figure, winner: Winner | undefined): Decision =>
+  decide(figure, { ...leaveOut(figure).state, notChosen: { indicatorId: figure.subject, winner } });
+
+/** Rejects a figure, or its side figure, for another document's. */
+export const rejectFor = (figure: Figure, { subject, period, fact: { value } }: Figure): Decision => {
+  const winner = subject && value ? { indicatorId: subject, period: period.code, value } : undefined;
+  const { form } = figure;
+  return form ? linkSide(figure, { form, indicatorId: null, winner }) : withdraw(figure, winner);
+};
 
 export const settle = (
   readingId: string,

@@ -12,16 +12,7 @@ import {
   isTooFarToRevise,
   SURE,
 } from '../../readings/rules.ts';
-import {
-  accept,
-  ask,
-  type Decision,
-  type Drafted,
-  leaveOut,
-  linkSide,
-  type Papers,
-  withdraw,
-} from './answers.ts';
+import { accept, ask, type Decision, type Drafted, leaveOut, type Papers, rejectFor } from './answers.ts';
 import { extentIn, type Figure, isInPlay, isPlan, type Paper, toStated } from './paper.ts';
 import { inUnit, isSameFigure } from './same-figure.ts';
 
@@ -218,7 +209,7 @@ const rejectRepeats = (results: ResultsByCell, pair: Pair, rejected: Side): Deci
       : pair.alike[rejected].some(({ readingId }) => readingId === one.readingId);
   return (results.get(cellOf(pair.older)) ?? [])
     .filter((one) => !listed.has(one) && isRepeat(one))
-    .map((one) => (one.form ? linkSide(one, { form: one.form, indicatorId: null }) : withdraw(one)));
+    .map((one) => rejectFor(one, pair[rejected === 'older' ? 'newer' : 'older']));
 };
 
 /** The other figure is withdrawn: in use with its document, it would be a second result of the year. */
@@ -230,6 +221,7 @@ const decideFor = (
 ): Decision[] => {
   const decisions = pairs.flatMap((pair) => {
     const { older, newer } = pair.alike;
+    const withdraw = (one: Figure) => rejectFor(one, pair[chosen]);
     const totals =
       chosen === 'older'
         ? [...older.map((one) => accept(one, overSaved(papers, newer))), ...newer.map(withdraw)]

@@ -70,6 +70,8 @@ export type Paper = {
   /** The findings that quote a note. */
   unreadNotes?: readonly ReviewFinding[];
   states: Readonly<Record<string, FactState>>;
+  /** The facts whose stored rejection has lapsed. `states` and the figures are without it. */
+  lapsed?: readonly string[];
 };
 
 export const keyOf = (figure: Figure): string => `${figure.readingId} ${figure.fact.id}`;

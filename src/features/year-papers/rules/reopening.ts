@@ -14,7 +14,7 @@ export const reopenState = ({ notChosen, isPreferred, answer, ...state }: FactSt
   status: 'open',
 });
 
-const withoutSide = ({ side, ...state }: FactState): FactState => state;
+export const withoutSide = ({ side, ...state }: FactState): FactState => state;
 const withoutLink = ({ link, ...state }: FactState): FactState => state;
 
 const asRead = (state: FactState, fields: Partial<MeasureFact>): FactState =>

@@ -205,11 +205,14 @@ const continues = (reading: Reading, setting: Reading | undefined, { resolution 
   reading.documentId !== null &&
   reading.documentId === setting?.documentId;
 
+type SideFinder = Awaited<ReturnType<typeof openSides>>;
+
+/** The documents have no `sides` yet: those follow from the states, which the caller may still change. */
 export const loadPapers = async (
   ctx: Context,
   heads: readonly PaperHead[],
   known: Known,
-): Promise<LoadedPaper[]> => {
+): Promise<{ papers: LoadedPaper[]; sidesOf: SideFinder }> => {
   const root = await getHomeUnit(ctx);
   const units = await listAllUnits(ctx.db);
   const { readings, toReplace, replaced } = await openReadings(ctx, heads);
@@ -234,7 +237,6 @@ export const loadPapers = async (
     }),
     root.name,
   );
-  const sidesOf = await openSides(ctx, match);
   const storedByDocument = await listStoredByDocument(ctx, readings);
   const fileIds = new Map(heads.map(({ id, fileId }) => [id, fileId]));
   const proposeSubjects = (reading: Reading, read: readonly Figure[]): Figure[] =>
@@ -243,7 +245,7 @@ export const loadPapers = async (
         ? { ...figure, subject: targetOf(reading, figure), guesses: [], isDisputed: false }
         : figure,
     );
-  return readings.map((reading): LoadedPaper => {
+  const papers = readings.map((reading): LoadedPaper => {
     const read = mustGet(figures, reading.id).filter((one) => setsTargets(reading) || !isPossibleTarget(one));
     const ofDocument = storedByDocument.get(reading.documentId) ?? [];
     const version = findVersion(reading.id, replaced);
@@ -290,11 +292,11 @@ export const loadPapers = async (
       rootUnitId: root.id,
       text,
       figures: own,
-      sides: sidesOf(own),
       findings: reading.findings.filter((finding) => decidesFigures(finding, own)),
       unreadNotes: reading.findings.filter(({ note }) => note !== undefined),
       states,
       reading,
     };
   });
+  return { papers, sidesOf: await openSides(ctx, match) };
 };

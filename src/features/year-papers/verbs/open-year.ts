@@ -24,6 +24,7 @@ import {
   sortFigure,
   toLine,
   totalOf,
+  withoutLapsedRejections,
   withoutResultOf,
   withRepeatedPlans,
   yearOfNewest,
@@ -54,7 +55,8 @@ const loadYearBefore = async (
   const saved = heads.filter((head) => head.year === year && head.status === 'saved');
   const drafts = papers.filter(({ status }) => status === 'draft');
   if (saved.length === 0 || listYearResults(drafts, year).length === 0) return [];
-  return sortPapers(await loadPapers(ctx, saved, { year, resolution: null }), year);
+  const { papers: loaded, sidesOf } = await loadPapers(ctx, saved, { year, resolution: null });
+  return sortPapers(loaded, year).map((paper) => ({ ...paper, sides: sidesOf(paper.figures) }));
 };
 
 const sortPapers = (papers: readonly LoadedPaper[], year: number): LoadedPaper[] =>
@@ -81,12 +83,16 @@ export const openYear = async (
   const ofReading = heads.find(({ id }) => id === readingId)?.year;
   const overview = await getOverview(ctx, { year: requested ?? ofReading ?? newest ?? undefined });
   const { year, resolution, scheme } = overview;
-  const loaded = await loadPapers(
+  const { papers: loaded, sidesOf } = await loadPapers(
     ctx,
     heads.filter((head) => head.year === year),
     { year, resolution },
   );
-  const ordered = sortPapers(loaded, year);
+  const earlier = await loadYearBefore(ctx, heads, loaded, year - 1);
+  const ordered = sortPapers(withoutLapsedRejections(loaded, earlier), year).map((paper) => ({
+    ...paper,
+    sides: sidesOf(paper.figures),
+  }));
   const setting = ordered.find(({ setsTargets, status }) => setsTargets && status === 'draft');
   const toReplace = listToReplace(ordered);
   const saved = measuredRows(overview.rows).map((row) => withoutResultOf(columnOfRow(row), toReplace));
@@ -94,7 +100,6 @@ export const openYear = async (
   const added = setting ? columnsOfPaper(setting).filter(({ id }) => !isKnown.has(id)) : [];
   const columns = [...saved, ...added];
   const papers = ordered.map((paper) => withRepeatedPlans(paper, columns));
-  const earlier = await loadYearBefore(ctx, heads, papers, year - 1);
   const { questions, held } = askQuestions(papers, columns, year, earlier);
   const lines = papers.map((paper) => toLine(paper, columns, { year, held }));
   const subjects = new Set(columns.map(({ id }) => id));

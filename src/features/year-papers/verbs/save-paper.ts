@@ -22,6 +22,9 @@ type Options = {
 export type Committed = Awaited<ReturnType<typeof commitReading>>;
 
 const decisionsFor = (paper: LoadedPaper, { waiting }: Options): Decisions => {
+  const lapsed = Object.entries(paper.states)
+    .filter(([factId]) => paper.lapsed?.includes(factId))
+    .map(([factId, state]) => ({ factId, state }));
   const figures = paper.figures
     .filter((figure) => waiting.has(keyOf(figure)))
     .map(({ fact, state }) => ({
@@ -35,7 +38,7 @@ const decisionsFor = (paper: LoadedPaper, { waiting }: Options): Decisions => {
   const open = paper.reading.findings
     .filter(({ id }) => !paper.states[id]?.answer && !paper.findings.some((one) => one.id === id))
     .map(({ id }) => ({ factId: id, state: { status: 'open' as const, answer: 'left_open' as const } }));
-  return [...figures, ...repeated, ...open];
+  return [...lapsed, ...figures, ...repeated, ...open];
 };
 
 const changedMeanwhile = () =>

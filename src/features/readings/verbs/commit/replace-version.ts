@@ -6,7 +6,7 @@ import type { Replaced } from '../../contract.ts';
 import type { StoredReading } from '../../queries/readings.ts';
 import { listCurrentReadings, listReplaced } from '../../queries/replacements.ts';
 import { throwAwayReading } from '../readings.ts';
-import { withdrawDocumentFigures } from '../saved/withdraw-figures.ts';
+import { withdrawFigures } from '../saved/withdraw-figures.ts';
 
 /**
  * Withdraws all figures of a document before those of `reading` are stored. Figures that were added by hand are among
@@ -27,7 +27,7 @@ export const replaceVersion = async (
   const earlier = new Set((await listReplaced(ctx.db, [documentId])).flatMap(({ figureIds }) => figureIds));
   const figures = await listFigures(ctx.db, SEES_ALL, { documentIds: [documentId], withWithdrawn: true });
   const ids = figures.map(({ id }) => id);
-  await withdrawDocumentFigures(ctx, { ids });
+  await withdrawFigures(ctx, ids);
   const readings = await listCurrentReadings(ctx.db, documentId);
   for (const { id, status } of readings) if (status === 'draft') await throwAwayReading(ctx, { id });
   const fileIds = readings.map(({ fileId }) => fileId).filter((id) => id !== reading.fileId);

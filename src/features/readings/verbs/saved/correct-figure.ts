@@ -23,7 +23,7 @@ import { moveFigures } from './move-figures.ts';
 import { openSavedDocument } from './saved-document.ts';
 import { storeAgain } from './store-again.ts';
 import { listValuesOf, takeBackValues } from './take-back.ts';
-import { getFigures } from './withdraw-figures.ts';
+import { getFigures, restoreRejected } from './withdraw-figures.ts';
 
 type Input = InputOf<typeof contract.correctDocumentFigure>;
 
@@ -209,5 +209,6 @@ export const correctDocumentFigure: Verb<typeof contract.correctDocumentFigure> 
       ...(moved.length > 0 && { alikeIds: moved.map(({ id }) => id) }),
     },
   });
+  await restoreRejected(ctx, [before, ...alike]);
   return { recordedAt: ctx.now };
 };

@@ -14,6 +14,7 @@ export type SavedDocument = Saving & {
   measures: WithSubject[];
   /** All versions of the values that were read from it. */
   values: Value[];
+  readOf: (figure: DocumentFigure) => ReadMeasure | undefined;
   /** `measures` after a change of these figures. */
   reload: (ids: readonly string[]) => Promise<WithSubject[]>;
 };
@@ -46,6 +47,8 @@ export const openSavedDocument = async ({ db }: Context, documentId: string): Pr
     await listReadMeasures(db, documentId),
     ({ fact }) => `${fact.start}-${fact.end}`,
   );
+  const readOf = (figure: DocumentFigure) =>
+    findRead(figure, readAt.get(`${figure.source.start}-${figure.source.end}`));
   const load = async (only?: readonly string[]): Promise<WithSubject[]> => {
     const figures = await listFigures(db, SEES_ALL, {
       documentIds: [documentId],
@@ -56,7 +59,7 @@ export const openSavedDocument = async ({ db }: Context, documentId: string): Pr
     return figures
       .filter(({ subjectId }) => !isCount(subjectId))
       .map((figure) => ({
-        ...toDecided(figure, findRead(figure, readAt.get(`${figure.source.start}-${figure.source.end}`))),
+        ...toDecided(figure, readOf(figure)),
         subjectId: figure.subjectId,
         indicator: indicators.get(figure.subjectId) ?? null,
       }));
@@ -73,6 +76,7 @@ export const openSavedDocument = async ({ db }: Context, documentId: string): Pr
     vintage: values.find(({ kind }) => kind === 'actual')?.vintage ?? 'provisional',
     measures,
     values,
+    readOf,
     reload,
   };
 };

@@ -11,7 +11,8 @@ import { readerOf } from '../../../documents/index.ts';
 import type { Verb } from '../../../slice.ts';
 import type { contract } from '../../contract.ts';
 import { forgetWithdrawnLinks, recallRestoredLinks } from './learned-links.ts';
-import { openSavedDocument } from './saved-document.ts';
+import { listRejectedFor } from './rejected-figures.ts';
+import { openSavedDocument, type SavedDocument } from './saved-document.ts';
 import { storeAgain } from './store-again.ts';
 import { listValuesOf, takeBackValues } from './take-back.ts';
 
@@ -34,9 +35,15 @@ const eventOf = (figures: readonly DocumentFigure[]) => ({
   data: { count: figures.length, figureIds: figures.map(({ id }) => id) },
 });
 
-/** `figures` belong to one document. */
-const changeUse = async (ctx: Context, figures: readonly DocumentFigure[], withdrawnAt: string | null) => {
-  const document = await openSavedDocument(ctx, firstOf(figures).source.documentId);
+const openDocumentOf = (ctx: Context, figures: readonly DocumentFigure[]) =>
+  openSavedDocument(ctx, firstOf(figures).source.documentId);
+
+const changeUse = async (
+  ctx: Context,
+  document: SavedDocument,
+  figures: readonly DocumentFigure[],
+  withdrawnAt: string | null,
+) => {
   const values = await listValuesOf(ctx, figures);
   await setWithdrawn(ctx.db, figures, withdrawnAt);
   if (withdrawnAt) await forgetWithdrawnLinks(ctx, document, figures);
@@ -45,15 +52,37 @@ const changeUse = async (ctx: Context, figures: readonly DocumentFigure[], withd
   await takeBackValues(ctx, await storeAgain(ctx, document, { ids, values }), figures);
 };
 
+/** Uses the figures again that were rejected for `changed`. Nobody chose them, so a newer document still precedes. */
+export const restoreRejected = async (ctx: Context, changed: readonly DocumentFigure[]): Promise<void> => {
+  const rejectedIds = await listRejectedFor(ctx, changed);
+  if (rejectedIds.length === 0) return;
+  for (const own of byDocument(await getFigures(ctx, rejectedIds))) {
+    const document = await openDocumentOf(ctx, own);
+    const reload: SavedDocument['reload'] = async (ids) =>
+      (await document.reload(ids)).map((one) =>
+        ids.includes(one.fact.id) ? { ...one, state: { ...one.state, isPreferred: false } } : one,
+      );
+    await changeUse(ctx, { ...document, reload }, own, null);
+    ctx.record({ verb: 'readings.restore_figures', ...eventOf(own) });
+  }
+};
+
+/** For figures that others replace, so those rejected for them stay withdrawn. Returns the ones that were in use. */
+export const withdrawFigures = async (ctx: Context, ids: readonly string[]): Promise<DocumentFigure[]> => {
+  const figures = (await getFigures(ctx, ids)).filter(({ withdrawnAt }) => withdrawnAt === null);
+  for (const own of byDocument(figures)) {
+    await changeUse(ctx, await openDocumentOf(ctx, own), own, ctx.now);
+    ctx.record({ verb: 'readings.withdraw_figures', ...eventOf(own) });
+  }
+  return figures;
+};
+
 export const withdrawDocumentFigures: Verb<typeof contract.withdrawDocumentFigures> = async (
   ctx,
   { ids },
 ) => {
-  const figures = (await getFigures(ctx, ids)).filter(({ withdrawnAt }) => withdrawnAt === null);
-  for (const own of byDocument(figures)) {
-    await changeUse(ctx, own, ctx.now);
-    ctx.record({ verb: 'readings.withdraw_figures', ...eventOf(own) });
-  }
+  const figures = await withdrawFigures(ctx, ids);
+  await restoreRejected(ctx, figures);
   return { figures: figures.length };
 };
 
@@ -61,7 +90,7 @@ export const withdrawDocumentFigures: Verb<typeof contract.withdrawDocumentFigur
 export const restoreDocumentFigures: Verb<typeof contract.restoreDocumentFigures> = async (ctx, { ids }) => {
   const figures = (await getFigures(ctx, ids)).filter(({ withdrawnAt }) => withdrawnAt !== null);
   for (const own of byDocument(figures)) {
-    await changeUse(ctx, own, null);
+    await changeUse(ctx, await openDocumentOf(ctx, own), own, null);
     ctx.record({ verb: 'readings.restore_figures', ...eventOf(own) });
   }
   return { figures: figures.length };
