@@ -64,6 +64,8 @@ export const MeasureFact = z.object({
   /** For a plan: it replaces the one that was adopted for its year. */
   isAdjusted: z.boolean().nullish(),
   measureKind: z.enum(MEASURE_KINDS),
+  /** The kind before a user made it a plan or a result; it returns when that is undone. */
+  formerKind: z.enum(MEASURE_KINDS).nullish(),
   period: PeriodCode.nullish(),
   ...relativePeriod,
   /** For a result of a year: the day before the year's end up to which it was counted. */

@@ -3,6 +3,7 @@ import { openSharedApp, type World } from '../../../test/harness/index.ts';
 import { must } from '../../../test/harness/read-documents.ts';
 import { contract as announcements } from '../announcements/contract.ts';
 import { plainText } from '../announcements/rules.ts';
+import { contract as documentFigures } from '../document-figures/contract.ts';
 import { contract as yearPapers } from '../year-papers/contract.ts';
 import { contract, type FrameChange } from './contract.ts';
 
@@ -109,5 +110,45 @@ describe('correcting the frame of a reading', () => {
     expect((await framesOf(world, id)).groups).toMatchObject([{ period: '2024' }]);
     await saveAndCompose(world);
     expect((await send({})).status).toBe(422);
+  });
+});
+
+describe('correcting a frame and correcting it back', () => {
+  const REPORT = `Ngày 18 tháng 12 năm 2024
+BÁO CÁO
+Kết quả năm 2024
+
+Đến ngày 15/12, thu ngân sách nhà nước đạt 350 tỷ đồng. Diện tích rừng trồng mới năm 2024 ước đạt 512 ha.`;
+  const AS_READ = [
+    { value: '350', kind: 'actual', countedTo: '2024-12-15', issuedOn: '2024-12-18' },
+    { value: '512', kind: 'estimate', countedTo: null },
+  ];
+  const listResults = async (world: World) =>
+    must(await world.call('nga', documentFigures.listDocumentFigures, {})).figures.filter(
+      ({ value }) => value === '350' || value === '512',
+    );
+
+  it('keeps the date, the cut-off day and the estimates of a reading', async () => {
+    const world = await newWorld();
+    await upload(world, RESOLUTION);
+    const id = await upload(world, REPORT);
+    const getHeader = async () => must(await world.call('nga', contract.getReading, { id })).header;
+    const header = await getHeader();
+    for (const change of [{ period: '2025' }, { isPlan: true }, { period: '2024' }, { isPlan: false }])
+      await correct(world, id, change);
+    expect(await getHeader()).toEqual(header);
+    await saveAndCompose(world);
+    expect(await listResults(world)).toMatchObject(AS_READ);
+  });
+
+  it('keeps them after saving', async () => {
+    const world = await newWorld();
+    for (const text of [RESOLUTION, REPORT]) await upload(world, text);
+    await saveAndCompose(world);
+    const id = (await listResults(world))[0]?.id ?? '';
+    const changes = [{ period: '2023' }, { kind: 'target' }, { period: '2024' }, { kind: 'actual' }] as const;
+    for (const change of changes)
+      must(await world.call('nga', contract.correctDocumentFigure, { id, withAlike: true, ...change }));
+    expect(await listResults(world)).toMatchObject(AS_READ);
   });
 });

@@ -6,11 +6,14 @@ import type { Database } from '../../../store/tables.ts';
 import { type Reader, visibleTo } from '../../documents/index.ts';
 import type { CommitResult, DecidedFact, FactState, ReadingHead } from '../contract.ts';
 import type { UploadRead } from '../read-upload.ts';
+import type { Reframing } from '../rules.ts';
 import type { ScanProgress } from '../scan-contract.ts';
 import { packFacts, unpackFacts } from './pack-facts.ts';
 
 /** The stored results of the parser, with any correction of the document's frame. */
-export type ExtractedFacts = Pick<UploadRead, 'facts' | 'findings' | 'clauses' | 'header'>;
+export type ExtractedFacts = Pick<UploadRead, 'facts' | 'findings' | 'clauses' | 'header'> & {
+  reframing?: Reframing;
+};
 
 const selectHeads = (db: Kysely<Database>) =>
   db

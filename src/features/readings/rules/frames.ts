@@ -72,31 +72,40 @@ export const groupByFrame = (review: Reviewed, body: Body): Group[] => {
   return main ? [main, ...groups.filter((group) => group !== main)] : groups;
 };
 
-const kindOf = (fact: MeasureFact, change: FrameChange): MeasureFact['measureKind'] => {
-  if (change.isPlan === undefined || change.isPlan === isPlan(fact)) return fact.measureKind;
-  return change.isPlan ? 'target' : 'actual';
-};
+/** The kind that a fact has or had as a plan, or as a result. */
+export const findKindAs = ({ measureKind, formerKind }: MeasureFact, asPlan: boolean) =>
+  [measureKind, formerKind].find((kind) => kind && isPlanKind(kind) === asPlan);
 
+/** The cut-off day stays: it counts only in its own year (`cutOffOf`), to which the figure may return. */
 export const withFrame = (fact: Framed, change: FrameChange, ownPlace: string): Framed => {
   const period = change.period ?? fact.period;
   const place = change.place === undefined ? fact.place : (change.place ?? ownPlace);
   if (fact.kind === 'count') return { ...fact, period, place };
-  const days = period !== fact.period && {
-    countedTo: null,
-    partOfYear: null,
-    yearOffset: null,
-    yearCount: null,
+  const relative = period !== fact.period && { partOfYear: null, yearOffset: null, yearCount: null };
+  const asPlan = !isPlan(fact);
+  const kinds = change.isPlan === asPlan && {
+    measureKind: findKindAs(fact, asPlan) ?? (asPlan ? 'target' : 'actual'),
+    formerKind: fact.measureKind,
   };
-  return { ...fact, ...days, period, place, measureKind: kindOf(fact, change) };
+  return { ...fact, ...relative, ...kinds, period, place };
 };
 
-/** The header of a document whose main frame was corrected from `was`. */
-export const headerWithFrame = (
-  header: Header,
-  was: Frame,
-  change: FrameChange,
-  ownPlace: string,
-): Header => {
+/** The header and the main frame as they were read, and what users have changed of that frame since. */
+export type Reframing = { header: Header; frame: Frame; change: FrameChange };
+
+/** A field that returns to what was read is no longer changed. */
+export const addFrameChange = (
+  { header, frame, change: earlier }: Reframing,
+  next: FrameChange,
+): Reframing => {
+  const change = { ...earlier, ...next };
+  for (const field of ['period', 'isPlan', 'place'] as const)
+    if (earlier[field] !== undefined && next[field] === frame[field]) delete change[field];
+  return { header, frame, change };
+};
+
+export const headerWithFrame = ({ header, frame: was, change }: Reframing, ownPlace: string): Header => {
+  if (Object.keys(change).length === 0) return header;
   const period = change.period ?? was.period;
   const setsTargets = change.isPlan ?? header.setsTargets;
   const isResult = !(change.isPlan ?? was.isPlan);

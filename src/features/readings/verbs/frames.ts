@@ -5,7 +5,15 @@ import type { Verb } from '../../slice.ts';
 import type { contract } from '../contract.ts';
 import { getHomeUnit } from '../queries/home.ts';
 import { getStoredReading, listDecisions, readingChanged, updateExtracted } from '../queries/readings.ts';
-import { groupByFrame, headerWithFrame, isCell, isFramed, stateOf, withFrame } from '../rules.ts';
+import {
+  addFrameChange,
+  groupByFrame,
+  headerWithFrame,
+  isCell,
+  isFramed,
+  stateOf,
+  withFrame,
+} from '../rules.ts';
 import { saveDecisions } from './decisions.ts';
 
 const loadFrames = async (ctx: Context, id: string) => {
@@ -56,11 +64,16 @@ export const correctReadingFrame: Verb<typeof contract.correctReadingFrame> = as
   if (revision !== expectedRevision + 1) throw readingChanged();
   // Suggested links and reopened questions start from the extracted facts, so these change too.
   const [main] = groups;
-  const isOfDocument = main?.figures.every(isChosen);
-  const { header } = extracted;
+  const frame = main?.figures.every(isChosen) && {
+    period: main.period,
+    isPlan: main.isPlan,
+    place: main.place,
+  };
+  const reframing =
+    frame && addFrameChange(extracted.reframing ?? { header: extracted.header, frame, change: {} }, change);
   await updateExtracted(ctx.db, id, {
     ...extracted,
-    header: main && isOfDocument ? headerWithFrame(header, main, change, root.name) : header,
+    ...(reframing && { reframing, header: headerWithFrame(reframing, root.name) }),
     facts: extracted.facts.map((fact) =>
       isFramed(fact) && isChosen(fact) ? withFrame(fact, change, root.name) : fact,
     ),

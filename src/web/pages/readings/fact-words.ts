@@ -53,8 +53,9 @@ export const periodText = (
   return [part && partName(part, f.lang), year].filter(Boolean).join(', ') || null;
 };
 
-export const cutOffText = ({ countedTo, countedToInYear }: MeasureFact, f: Format): string | null => {
-  if (countedTo) return f.day(countedTo);
+export const cutOffText = ({ countedTo, countedToInYear, period }: MeasureFact, f: Format): string | null => {
+  // A figure that was moved to another period keeps the day, which then does not count.
+  if (countedTo) return !period || countedTo.startsWith(period) ? f.day(countedTo) : null;
   return countedToInYear ? f.dayMonth(`${ANY_YEAR}-${countedToInYear}`) : null;
 };
 

@@ -12,11 +12,19 @@ import { type DocumentFigure, isCount, listFigures, updateFigure } from '../../.
 import { readerOf } from '../../../documents/index.ts';
 import { type Indicator, selectIndicators } from '../../../indicators/index.ts';
 import type { Verb } from '../../../slice.ts';
-import type { contract, FactState, SideForm } from '../../contract.ts';
+import type { contract, FactState, MeasureFact, SideForm } from '../../contract.ts';
 import { findMeantSide } from '../../linking/forms.ts';
 import { learnName } from '../../queries/learned.ts';
 import { listPlanned } from '../../queries/planned.ts';
-import { isGrowthFigure, listAlike, measuredName, toFact, whoseOf } from '../../rules.ts';
+import {
+  cutOffOf,
+  findKindAs,
+  isGrowthFigure,
+  listAlike,
+  measuredName,
+  toFact,
+  whoseOf,
+} from '../../rules.ts';
 import { type FigureToStore, toStore } from '../commit/values.ts';
 import { forgetReplacedLinks } from './learned-links.ts';
 import { moveFigures } from './move-figures.ts';
@@ -78,15 +86,16 @@ export const withRelations = (
 
 const withFields = (
   figure: DocumentFigure,
-  { name, value, hedge, unit, kind, period }: Input,
+  { name, value, hedge, unit, kind, period = figure.period }: Input,
+  read: MeasureFact | undefined,
 ): DocumentFigure => ({
   ...(value === undefined ? figure : withValue(figure, value)),
   ...(hedge && HEDGE_FIELDS[hedge]),
   name: name ?? figure.name,
   unit: unit ?? figure.unit,
   kind: kind ?? figure.kind,
-  period: period ?? figure.period,
-  countedTo: (period ?? figure.period) === figure.period ? figure.countedTo : null,
+  period,
+  countedTo: period === figure.period ? figure.countedTo : read ? cutOffOf({ fact: read, period }) : null,
 });
 
 const getIndicator = async ({ db }: Context, figure: DocumentFigure, id: string): Promise<Indicator> => {
@@ -154,6 +163,16 @@ const frameChange = (figure: DocumentFigure, { period, kind }: Input): Pick<Inpu
   ...(kind && isPlanKind(kind) !== isPlanKind(figure.kind) && { kind }),
 });
 
+/** A figure that returns to the results is an estimate again if it was read as one. */
+const withFrameOf = (
+  figure: DocumentFigure,
+  { period, kind }: Pick<Input, 'period' | 'kind'>,
+  read: MeasureFact | undefined,
+): DocumentFigure => {
+  const asRead = kind && read && findKindAs(read, isPlanKind(kind));
+  return withFields(figure, { id: figure.id, period, kind: asRead ?? kind }, read);
+};
+
 const getAlike = async (ctx: Context, figure: DocumentFigure, input: Input): Promise<DocumentFigure[]> => {
   if (!input.withAlike || (input.place === undefined && Object.keys(frameChange(figure, input)).length === 0))
     return [];
@@ -169,8 +188,8 @@ export const correctDocumentFigure: Verb<typeof contract.correctDocumentFigure> 
   const document = await openSavedDocument(ctx, before.source.documentId);
   const values = await listValuesOf(ctx, [before, ...alike]);
   const changed = [
-    withFields(withRelations(before, input), input),
-    ...alike.map((one) => withFields(one, { id: one.id, ...frameChange(before, input) })),
+    withFields(withRelations(before, input), input, document.readOf(before)?.fact),
+    ...alike.map((one) => withFrameOf(one, frameChange(before, input), document.readOf(one)?.fact)),
   ];
   const placed = input.place === undefined ? changed : await moveFigures(ctx, changed, input.place);
   const { figure, also, form } = await relink(ctx, firstOf(placed), input.indicatorId);

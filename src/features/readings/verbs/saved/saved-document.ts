@@ -34,10 +34,12 @@ export const toDecided = (figure: DocumentFigure, read?: ReadMeasure): Decided =
 };
 
 /** The cells of a table share the position of their row. */
-const findRead = ({ period, kind, addedAt }: DocumentFigure, here: readonly ReadMeasure[] = []) =>
+const findRead = ({ period, kind, value, addedAt }: DocumentFigure, here: readonly ReadMeasure[] = []) =>
   addedAt
     ? undefined
-    : (here.find(({ fact }) => fact.period === period && fact.measureKind === kind) ?? here[0]);
+    : (here.find(({ fact }) => fact.period === period && fact.measureKind === kind) ??
+      here.find(({ fact }) => fact.value === value) ??
+      here[0]);
 
 const inTextOrder = (measures: WithSubject[]): WithSubject[] =>
   measures.sort((a, b) => a.fact.start - b.fact.start || (a.fact.id < b.fact.id ? -1 : 1));
