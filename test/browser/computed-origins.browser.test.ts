@@ -28,15 +28,13 @@ Tổng thu ngân sách nhà nước quý ${quarter} ước đạt 1.5${at + 1}0 
 it('shows each quarter of a sum with its passage', async () => {
   await app.withPage('vanphong', WIDE, async (page) => {
     await page.goto('/app/readings');
-    await page
-      .locator('input[type=file]')
-      .setInputFiles(
-        [RESOLUTION, ...REPORTS].map((text, at) => ({
-          name: `${at}.txt`,
-          mimeType: 'text/plain',
-          buffer: Buffer.from(text),
-        })),
-      );
+    await page.locator('input[type=file]').setInputFiles(
+      [RESOLUTION, ...REPORTS].map((text, at) => ({
+        name: `${at}.txt`,
+        mimeType: 'text/plain',
+        buffer: Buffer.from(text),
+      })),
+    );
     await page.getByRole('heading', { level: 1, name: /^5 văn bản/ }).waitFor();
     await press(page, 'Đã thông qua');
     await page.getByLabel('Ngày thông qua').fill('08/12/2022');

@@ -21,15 +21,13 @@ Tổng mức bán lẻ hàng hóa và doanh thu dịch vụ tiêu dùng ước �
 it('shows the progress of the targets, and no ratings', async () => {
   await app.withPage('vanphong', WIDE, async (page) => {
     await page.goto('/app/readings');
-    await page
-      .locator('input[type=file]')
-      .setInputFiles(
-        [RESOLUTION, REPORT].map((text, at) => ({
-          name: `${at}.txt`,
-          mimeType: 'text/plain',
-          buffer: Buffer.from(text),
-        })),
-      );
+    await page.locator('input[type=file]').setInputFiles(
+      [RESOLUTION, REPORT].map((text, at) => ({
+        name: `${at}.txt`,
+        mimeType: 'text/plain',
+        buffer: Buffer.from(text),
+      })),
+    );
     await press(page, 'Đã thông qua');
     await page.getByLabel('Ngày thông qua').fill('09/12/2022');
     await press(page, /^Lưu 4 chỉ tiêu/);
