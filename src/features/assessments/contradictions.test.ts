@@ -103,3 +103,12 @@ it('does not list figures that a person has replaced by an entered value', async
   );
   expect(await pairs()).toEqual([]);
 });
+
+it('does not list a pair that was decided in a document whose facts are compressed', async () => {
+  const { world, save, pairs } = await openYear();
+  await save(10, 910);
+  const cited = Array.from({ length: 1_001 }, (_, i) => `Căn cứ Quyết định số ${i + 1}/QĐ-UBND.`);
+  const text = [report(20, 930), ...cited].join('\n');
+  expect(await saveOnYearPage(world, text, 'use-newer')).toEqual(['two_papers']);
+  expect(await pairs()).toEqual([]);
+});

@@ -9,7 +9,12 @@ import type { ExtractedFacts } from './readings.ts';
 /** Fewer facts are stored as they are. */
 const FACTS_IN_PART = 1_000;
 
-type Packed = Omit<ExtractedFacts, 'facts'> & { count: number; parts: string[] };
+/** `starts`: the positions of the measures by their ids, for queries. */
+type Packed = Omit<ExtractedFacts, 'facts'> & {
+  count: number;
+  parts: string[];
+  starts?: Record<string, number>;
+};
 
 const pack = async (facts: readonly ReviewFact[]): Promise<string> =>
   (await promisify(gzip)(JSON.stringify(facts), { level: 1 })).toString('base64');
@@ -23,12 +28,15 @@ export const packFacts = async (extracted: ExtractedFacts) => {
   const parts: string[] = [];
   for (let at = 0; at < facts.length; at += FACTS_IN_PART)
     parts.push(await pack(facts.slice(at, at + FACTS_IN_PART)));
-  return json<unknown>({ ...rest, count: facts.length, parts } satisfies Packed);
+  const starts = Object.fromEntries(
+    facts.filter(({ kind }) => kind === 'measure').map(({ id, start }) => [id, start]),
+  );
+  return json<unknown>({ ...rest, count: facts.length, parts, starts } satisfies Packed);
 };
 
 export const unpackFacts = async (stored: unknown): Promise<ExtractedFacts> => {
   if (!('parts' in (stored as ExtractedFacts | Packed))) return stored as ExtractedFacts;
-  const { parts, count: _, ...rest } = stored as Packed;
+  const { parts, count: _, starts: _starts, ...rest } = stored as Packed;
   const facts: ReviewFact[] = [];
   for (const part of parts) facts.push(...(await unpack(part)));
   return { ...rest, facts };
