@@ -8,9 +8,9 @@ const SIGNED_AT = String.raw`(?:\d\d?[./-]\d\d?[./-]\d{4}|\d{4}[./-]\d\d[./-]\d\
 const REST = String.raw`[^\n\t]{0,160}`;
 /** The name of the signer can wrap. Without its time, "Người ký:" is a field of a form. */
 const SIGNATURE = String.raw`(?:${SIGNED})(?:${REST}\n){0,5}?${REST}?${SIGNED_AT}[^\n\t]{0,20}(?:\n${OF_SIGNATURE}${REST}){0,3}`;
-const OF_ARRIVAL = String.raw`(?:Số(?: đến)?|Ngày(?: đến)?|Chuyển|Lưu hồ sơ(?: số)?|Số và ký hiệu HS)[:.][\p{L}\d ./:,-]{0,40}$`;
+const OF_ARRIVAL = String.raw`(?:Số(?: đến)?|Ngày(?: đến)?|Chuyển|Lưu hồ sơ(?: số)?|Số và ký hiệu HS)[:.][A-Za-zÀ-ỹ\d ./:,-]{0,40}$`;
 /** The name of the receiving office stands above it. A document's own number has letters after its digits. */
-const ARRIVAL = String.raw`(?:VĂN PHÒNG [\p{Lu} ]{1,60}\n)?(?:CÔNG VĂN |VĂN BẢN )?ĐẾN(?:\s(?!Số:? ?\d+ ?[/-]\p{L})${OF_ARRIVAL}){2,4}`;
+const ARRIVAL = String.raw`(?:VĂN PHÒNG [\p{Lu} ]{1,60}\n)?(?:CÔNG VĂN |VĂN BẢN )?ĐẾN(?:\s(?!Số:? ?\d+ ?[/-][A-Za-zÀ-ỹ])${OF_ARRIVAL}){2,4}`;
 const STAMP = new RegExp(String.raw`^ {0,80}(?:${SIGNATURE}|${ARRIVAL})\n?`, 'gmu');
 const MAY_HAVE_STAMP = /ý (?:số )?bởi|Người ký|signed by|SAO Y|ĐẾN\s(?:Số|Ngày)/u;
 
