@@ -2,11 +2,13 @@
 // compared folded, so that capitals, marks and punctuation make no difference.
 import { sql } from 'kysely';
 import type { Context } from '../../../store/context.ts';
-import { type Fact, getSnapshotHead } from '../../assessments/index.ts';
+import { getSnapshotHead } from '../../assessments/index.ts';
 import type { InternalPart } from '../contract.ts';
 import { createCopyCounter, listPhotos, plainText } from '../rules.ts';
 import { type AnnouncementRow, contentOf, officialOf } from './announcements.ts';
+import type { KnownFact } from './changes.ts';
 import { listPeriodReports, type PeriodReport } from './period-reports.ts';
+import { listSourcedFigures } from './sourced-figures.ts';
 
 /** All text that readers get: the page, its summary for search engines, the document. */
 const wholeText = (row: AnnouncementRow): string => {
@@ -63,7 +65,7 @@ const listRepeated = async (ctx: Context, text: string): Promise<InternalPart[]>
   return rows.map((row) => ({ ...row, count: null }));
 };
 
-type KnownFacts = ReadonlyMap<string, { fact: Fact }>;
+type KnownFacts = ReadonlyMap<string, KnownFact>;
 
 const groupInternal = <File extends Omit<PeriodReport, 'text'>>(files: readonly File[]) => {
   const internal = files.filter(({ confidentiality }) => confidentiality !== 'public');
@@ -93,28 +95,6 @@ const listCopied = async (ctx: Context, row: AnnouncementRow, facts: KnownFacts)
       ({ part }): InternalPart => ({ ...part, kind: 'unchecked_document', count: null }),
     ),
   ];
-};
-
-/** Figures by the document that they come from. */
-const listSourced = async (ctx: Context, facts: KnownFacts): Promise<InternalPart[]> => {
-  const bySource = Map.groupBy(
-    [...facts.values()].flatMap(({ fact }) => (fact.source ? [fact.source.documentId] : [])),
-    (id) => id,
-  );
-  if (!bySource.size) return [];
-  const documents = await ctx.db
-    .selectFrom('document')
-    .select(['id', 'symbol', 'title', 'confidentiality'])
-    .where('id', 'in', [...bySource.keys()])
-    .where('confidentiality', '<>', 'public')
-    .orderBy('title')
-    .execute();
-  return documents.map(({ id, symbol, title, confidentiality }) => ({
-    kind: 'figures',
-    text: symbol ?? title,
-    isRestricted: confidentiality === 'restricted',
-    count: bySource.get(id)?.length ?? 0,
-  }));
 };
 
 /** Figures submitted by units that the office has not accepted yet. */
@@ -149,6 +129,6 @@ export const listInternalParts = async (
 ): Promise<InternalPart[]> => [
   ...(await listRepeated(ctx, wholeText(row))),
   ...(await listCopied(ctx, row, facts)),
-  ...(await listSourced(ctx, facts)),
+  ...(await listSourcedFigures(ctx, row.snapshot_id, facts)),
   ...(await listUnaccepted(ctx, facts)),
 ];

@@ -3,7 +3,7 @@ import { getPeriod, periodName } from '../../../kernel/period.ts';
 import { invalidField, ruleBroken } from '../../../kernel/problem.ts';
 import type { Context } from '../../../store/context.ts';
 import { json } from '../../../store/json.ts';
-import { getSnapshotContent, type SnapshotContent, takeSnapshot } from '../../assessments/index.ts';
+import { getSnapshotContent, takeSnapshot } from '../../assessments/index.ts';
 import { type Conference, getConference } from '../../conferences/index.ts';
 import { countHeldReviews } from '../../self-reviews/index.ts';
 import type { Verb } from '../../slice.ts';
@@ -15,33 +15,8 @@ import { freezeNextYear } from '../queries/next-year.ts';
 import { officialFor } from '../queries/official-fields.ts';
 import { listUnrestrictedReports } from '../queries/period-reports.ts';
 import { readAnnouncement } from '../queries/read-announcement.ts';
+import { withoutRestricted } from '../queries/unrestricted.ts';
 import { RESULTS_OF, tidyContent } from '../rules.ts';
-
-/** What restricted documents state does not come into a public text by itself. */
-const withoutRestricted = async (ctx: Context, snapshot: SnapshotContent): Promise<SnapshotContent> => {
-  const ids = [
-    ...new Set(
-      snapshot.results.flatMap(({ source, rival }) => [
-        source.documentId,
-        rival?.source.documentId ?? source.documentId,
-      ]),
-    ),
-  ];
-  if (!ids.length) return snapshot;
-  const open = await ctx.db
-    .selectFrom('document')
-    .select('id')
-    .where('id', 'in', ids)
-    .where('confidentiality', '<>', 'restricted')
-    .execute();
-  const openIds = new Set(open.map(({ id }) => id));
-  const results = snapshot.results
-    .filter(({ source }) => openIds.has(source.documentId))
-    .map(({ rival, ...result }) =>
-      rival && openIds.has(rival.source.documentId) ? { ...result, rival } : result,
-    );
-  return { ...snapshot, results };
-};
 
 const conferenceFor = async (
   ctx: Context,

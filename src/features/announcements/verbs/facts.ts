@@ -5,6 +5,7 @@ import { factLabel, factText } from '../compose/fact-text.ts';
 import { createResultWriter, listDraftSentences, writeEach } from '../compose/result-writer.ts';
 import type { contract, FactItem } from '../contract.ts';
 import { getAnnouncementRow } from '../queries/announcements.ts';
+import { withoutRestricted } from '../queries/unrestricted.ts';
 
 const toItem = (fact: Fact, snapshot: SnapshotContent): FactItem => ({
   id: fact.id,
@@ -26,7 +27,9 @@ const toItem = (fact: Fact, snapshot: SnapshotContent): FactItem => ({
 
 export const listAnnouncementResults: Verb<typeof contract.listAnnouncementResults> = async (ctx, { id }) => {
   const row = await getAnnouncementRow(ctx.db, id);
-  const writer = createResultWriter(await getSnapshotContent(ctx, row.snapshot_id));
+  const writer = createResultWriter(
+    await withoutRestricted(ctx, await getSnapshotContent(ctx, row.snapshot_id)),
+  );
   return { results: writeEach(writer), sentences: listDraftSentences(writer) };
 };
 
