@@ -87,3 +87,23 @@ it('is not changed by the results of the year, and its snapshot can be verified'
   const { changes } = must(await world.call('nga', assessments.listSnapshotChanges, snapshot));
   expect(changes).toContainEqual(expect.objectContaining({ was: '815', is: '832' }));
 });
+
+it('reminds of a period without any figure, and offers no count of missed targets', async () => {
+  const world = await openYear(HALF_YEAR);
+  const { content } = await compose(world, '2024-9M');
+  expect(listTodos(content)[0]?.prompt).toMatch(/^Chưa chỉ tiêu nào có số liệu 9 tháng năm 2024/);
+  const { facts } = must(
+    await world.call('nga', announcements.listAnnouncementFacts, { id: (await compose(world)).id }),
+  );
+  expect(facts.filter(({ name }) => name.vi.includes('chưa đạt'))).toEqual([]);
+});
+
+it('names the years of a plan for several', async () => {
+  const world = await newWorld();
+  await adoptTargets(world, [...TARGETS, 'Giai đoạn 2021 - 2025, thành lập mới 5.000 doanh nghiệp']);
+  await acceptAll(world, `${HALF_YEAR}\nTrong 6 tháng đầu năm, thành lập mới 320 doanh nghiệp.`);
+  const { id, content } = await compose(world);
+  expect(plainText(content)).toContain('(kế hoạch giai đoạn 2021 - 2025 là 5.000 doanh nghiệp)');
+  const { picture } = must(await world.call('nga', announcements.previewAnnouncement, { id }));
+  expect(picture.targets.at(-1)?.plans[0]?.text.vi).toBe('5.000 doanh nghiệp (giai đoạn 2021 - 2025)');
+});

@@ -1,5 +1,7 @@
 // How many targets were met: as the scorecard computes it, and as documents state it.
 
+import { isPartial } from '../../../kernel/figures.ts';
+import { getPeriod, periodName } from '../../../kernel/period.ts';
 import type { YearResult } from '../../../kernel/stated.ts';
 import { TARGET_GROUPS } from '../../../kernel/target-groups.ts';
 import { type CountsToWrite, lowerFirst, writeCounts } from '../../../prose/write/index.ts';
@@ -90,16 +92,10 @@ const chooseOneList = (counts: readonly YearResult[]): YearResult[] => {
   return [...alike, ...exceeded].sort((a, b) => rankOf(a) - rankOf(b));
 };
 
-/** A target can be met early, but none is missed before the year ends: "dưới 50% kế hoạch" is progress. */
-const listStatable = (snapshot: SnapshotContent): readonly YearResult[] =>
-  showsProgress(snapshot)
-    ? snapshot.results.filter((one) => bandOf(one) === 'met_or_exceeded' || bandOf(one) === 'exceeded')
-    : snapshot.results;
-
 const listCounts = (snapshot: SnapshotContent): YearResult[] => {
   const targets = snapshot.rows.length;
   return chooseOneList(
-    listStatable(snapshot).filter(
+    snapshot.results.filter(
       (one) =>
         findCountSubject(one.subjectId)?.group === null &&
         !isOfOneArea(one) &&
@@ -115,9 +111,7 @@ const listGroupCounts = (snapshot: SnapshotContent): YearResult[] => {
     !whole || one.source.documentId === whole.source.documentId || !isNewer(whole, one);
   return TARGET_GROUPS.flatMap((group) =>
     chooseOneList(
-      listStatable(snapshot).filter(
-        (one) => findCountSubject(one.subjectId)?.group === group && isCurrent(one),
-      ),
+      snapshot.results.filter((one) => findCountSubject(one.subjectId)?.group === group && isCurrent(one)),
     ),
   );
 };
@@ -202,11 +196,23 @@ const missingFigures = ({ rows, results }: SnapshotContent): Block[] => {
   ];
 };
 
+/** Many targets are measured only once a year, so only a period without any figure needs a reminder. */
+const missingProgress = ({ rows, period }: SnapshotContent): Block[] =>
+  measuredRows(rows).some(({ result }) => result?.value && !isPartial(result))
+    ? []
+    : [
+        todo(
+          `Chưa chỉ tiêu nào có số liệu ${periodName(getPeriod(period))}. Nhập báo cáo của kỳ này, hoặc xem lại kỳ của hội nghị`,
+        ),
+      ];
+
 export const countReminders = (snapshot: SnapshotContent): Block[] => [
   ...listCounts(snapshot)
     .slice(0, 1)
     .flatMap((count) => rivalReminder(count.name, count)),
-  ...(showsProgress(snapshot) ? [] : [...differingCounts(snapshot), ...missingFigures(snapshot)]),
+  ...(showsProgress(snapshot)
+    ? missingProgress(snapshot)
+    : [...differingCounts(snapshot), ...missingFigures(snapshot)]),
 ];
 
 export const countBlocks = (snapshot: SnapshotContent, facts: ReadonlyMap<string, Fact>): Block[] => [

@@ -3,6 +3,7 @@ import { Decimal } from '../../../kernel/decimal.ts';
 import { type BaselineName, isPartial, type Method } from '../../../kernel/figures.ts';
 import { formatDecimal, upperFirst } from '../../../kernel/format.ts';
 import { convertMeasure } from '../../../kernel/measure.ts';
+import { getPeriod, periodName } from '../../../kernel/period.ts';
 import type { YearResult } from '../../../kernel/stated.ts';
 import { isYesNo } from '../../../kernel/yes-no.ts';
 import {
@@ -52,8 +53,13 @@ const basisOf = (baseline: Baseline): Pick<RelationToWrite, 'basis' | 'basisEn'>
   return baseline.name === 'revised' ? { basis: 'kế hoạch điều chỉnh', basisEn: 'the revised plan' } : {};
 };
 
-const planOfYear = ({ planPeriod }: ScorecardRow): Pick<RelationToWrite, 'basis' | 'basisEn'> =>
-  planPeriod?.length === 4 ? { basis: PLAN_OF_YEAR, basisEn: 'the plan for the year' } : {};
+/** Beside the result of a part of the year, a plan names its own period. */
+const withPlanPeriod = ({ planPeriod }: ScorecardRow): Pick<RelationToWrite, 'basis' | 'basisEn'> => {
+  if (!planPeriod) return {};
+  const period = getPeriod(planPeriod);
+  const basisEn = `the plan for ${periodName(period, 'en')}`;
+  return { basis: period.kind === 'year' ? PLAN_OF_YEAR : `kế hoạch ${periodName(period)}`, basisEn };
+};
 
 type Named = { relation: RelationToWrite; key: Parameters<typeof factKey>[0] };
 export const keyed = (targetId: string, part: Fact['part'], baseline: BaselineName | null): Named['key'] => ({
@@ -123,7 +129,7 @@ const relationOf = (row: ScorecardRow, baseline: Baseline, result?: YearResult):
       (Number(value) === 100 || (isRough(result) && result?.approx != null && result.qualifier !== '>'))
     );
   if (baseline.name === 'plan' && statesBetterShare(row, result)) return null;
-  const ofYear = baseline.name === 'plan' && planOfYear(row);
+  const ofYear = baseline.name === 'plan' && withPlanPeriod(row);
   if (score !== null && isShare && SCORES_ARE_SHARES.has(row.method))
     return {
       relation: { ...ofYear, ...shareOf(row, baseline.name, score, result), ...basisOf(baseline) },

@@ -1,5 +1,6 @@
 // The cells of the table of targets. They must not be more exact than the documents, or contradict the text above.
 import { decimal } from '../../../kernel/decimal.ts';
+import { getPeriod, periodName } from '../../../kernel/period.ts';
 import type { Words } from '../../../kernel/problem.ts';
 import type { YearResult } from '../../../kernel/stated.ts';
 import { type Hedged, withHedge } from '../../../prose/write/index.ts';
@@ -27,7 +28,11 @@ export const resultCell = (row: ScorecardRow, value: Fact, stated?: YearResult):
 
 export const planCell = (row: ScorecardRow, baseline: Baseline): Words | null => {
   const text = planText(baseline, row.indicator?.unit ?? null);
-  return text && hedged(text, { approx: boundOf(row, baseline) });
+  const cell = text && hedged(text, { approx: boundOf(row, baseline) });
+  const period = row.planPeriod ? getPeriod(row.planPeriod) : null;
+  // The column is headed "Kế hoạch năm".
+  if (!cell || period?.kind !== 'span') return cell;
+  return { vi: `${cell.vi} (${periodName(period)})`, en: `${cell.en} (${periodName(period, 'en')})` };
 };
 
 /** In percentage points. Less is a difference in rounding. */

@@ -2,10 +2,15 @@ import { convertMeasure } from '../../../kernel/measure.ts';
 import { getPeriod } from '../../../kernel/period.ts';
 import type { YearResult } from '../../../kernel/stated.ts';
 import type { Context } from '../../../store/context.ts';
-import { chooseYearResults, type DocumentFigure, listFigures } from '../../document-figures/index.ts';
+import {
+  chooseYearResults,
+  type DocumentFigure,
+  findCountSubject,
+  listFigures,
+} from '../../document-figures/index.ts';
 import { getRootUnit } from '../../indicators/index.ts';
 import type { ScorecardRow } from '../contract.ts';
-import { measuredRows } from '../rules.ts';
+import { measuredRows, showsProgress } from '../rules.ts';
 
 const CHANGES = new Set(['yoy_pct', 'pct_of_prior', 'yoy_pp', 'yoy_abs']);
 
@@ -30,6 +35,12 @@ const findPlannedChange = (
   );
 };
 
+/** A target can be met early, but none is missed before the year ends: "dưới 50% kế hoạch" is progress. */
+const holdsBeforeEnd = ({ subjectId }: YearResult): boolean => {
+  const band = findCountSubject(subjectId)?.band;
+  return band === undefined || band === 'met_or_exceeded' || band === 'exceeded';
+};
+
 /**
  * The results that documents state for the whole body and period. Restricted documents are left out, because
  * snapshots are published.
@@ -52,11 +63,10 @@ export const loadYearResults = async (
       row.indicator && row.unit.id === root.id ? [[row.indicator.id, row] as const] : [],
     ),
   );
-  return chooseYearResults(figures, period, (subjectId) => targets.get(subjectId)?.targetId ?? null).map(
-    (result) => {
-      const row = targets.get(result.subjectId);
-      const plannedChange = row && findPlannedChange(row, inUse);
-      return plannedChange ? { ...result, plannedChange } : result;
-    },
-  );
+  const results = chooseYearResults(figures, period, (subjectId) => targets.get(subjectId)?.targetId ?? null);
+  return (showsProgress({ rows }) ? results.filter(holdsBeforeEnd) : results).map((result) => {
+    const row = targets.get(result.subjectId);
+    const plannedChange = row && findPlannedChange(row, inUse);
+    return plannedChange ? { ...result, plannedChange } : result;
+  });
 };

@@ -19,6 +19,7 @@ import { plain, type Run } from '../written.ts';
 
 /** The basis of a plan that stands beside the result of a part of the year. */
 export const PLAN_OF_YEAR = 'kế hoạch cả năm';
+const PLAN_OF_SPAN = /^kế hoạch giai đoạn \d{4} - \d{4}$/u;
 
 const figureRuns = (place: RelationPlace, figure: Figure): Run[] => relationFigure(place, figure, 'vi');
 
@@ -236,7 +237,8 @@ export const relationClause = (place: RelationPlace, verbless = false): Run[] =>
       // After "giảm 8%", a bare "kế hoạch 9%" would be a planned fall.
       const opposite = measure.change === 'by' ? 'giảm ' : 'tăng ';
       const rise = signOf(measure) === 'fall' ? opposite : '';
-      const name = relation.basis === PLAN_OF_YEAR ? PLAN_OF_YEAR : 'kế hoạch';
+      const { basis = '' } = relation;
+      const name = basis === PLAN_OF_YEAR ? basis : PLAN_OF_SPAN.test(basis) ? `${basis} là` : 'kế hoạch';
       return [
         plain(`${name} ${signOf(plan) === 'fall' ? 'giảm ' : rise}`),
         ...figureRuns(place, magnitude(plan)),
