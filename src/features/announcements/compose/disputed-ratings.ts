@@ -1,9 +1,10 @@
 // Targets whose rating a document puts in doubt: it calls them met, gives only a round bound, a share of the plan
 // or the plan itself, stops counting before the year ends, is an early forecast, differs from a typed figure, or revises the
-// amount of a growth. Only the editor can find the exact figure and the plan in force.
+// amount of a growth. Only the editor can find the exact figure and the plan in force. A result computed from
+// the shorter periods of documents is always in doubt.
 import { decimal } from '../../../kernel/decimal.ts';
 import { formatDay, formatDecimal } from '../../../kernel/format.ts';
-import { getPeriod, periodName } from '../../../kernel/period.ts';
+import { getPeriod, partName, periodName } from '../../../kernel/period.ts';
 import type { YearResult } from '../../../kernel/stated.ts';
 import { findUnusedFigure, measuredRows, type SnapshotContent } from '../../assessments/index.ts';
 import { isForecast } from '../../document-figures/index.ts';
@@ -72,7 +73,32 @@ const describeForecast = (row: Row, result: YearResult | undefined): string | nu
   return `còn dùng số ước nêu ngày ${formatDay(issuedOn)}${passed}. Cập nhật số cuối năm`;
 };
 
-export const disputedRatings = ({ rows, results }: SnapshotContent): Block[] =>
+const PART_WORDS = { month: 'tháng', quarter: 'quý', half: 'nửa năm' } as const;
+
+/** A document rarely states whether a figure is that of its own period, the total since January, or a level. */
+const computedFromParts = ({ name, result }: Row): Block[] => {
+  if (!result?.readParts || !result.madeOf) return [];
+  const { readParts, madeOf } = result;
+  const parts = readParts.periods.map(getPeriod);
+  const names = [...new Set(parts.map((part) => partName(part)))].join(', ');
+  const lead = `“${name.vi}”: bảng chỉ tiêu`;
+  const whole = periodName(getPeriod(result.period));
+  if (parts.length === 1)
+    return [
+      todo(
+        `${lead} lấy số của ${names} làm kết quả ${whole}. Kiểm tra đó là số cuối kỳ hay chỉ là số phát sinh trong ${names}`,
+      ),
+    ];
+  const isEven = parts.length === madeOf.of && parts.every(({ kind }) => kind === madeOf.from);
+  const from = isEven ? `${madeOf.of} ${PART_WORDS[madeOf.from]}` : `số của ${names}`;
+  return [
+    todo(
+      `${lead} ${readParts.isSum ? 'cộng' : 'tính'} từ ${from}. Kiểm tra văn bản nêu số của riêng từng kỳ hay số lũy kế, số làm tròn. Nên bổ sung số của cả ${whole}`,
+    ),
+  ];
+};
+
+const contradictedRatings = ({ rows, results }: SnapshotContent): Block[] =>
   measuredRows(rows).flatMap((row) => {
     if (row.planPeriod) return [];
     const name = `“${row.name.vi}”: bảng chỉ tiêu`;
@@ -108,3 +134,8 @@ export const disputedRatings = ({ rows, results }: SnapshotContent): Block[] =>
       ? []
       : todo(`${name} tính là chưa đạt, văn bản ${objection}. Kiểm tra số chính xác và kế hoạch được giao`);
   });
+
+export const disputedRatings = (snapshot: SnapshotContent): Block[] => [
+  ...contradictedRatings(snapshot),
+  ...measuredRows(snapshot.rows).flatMap(computedFromParts),
+];

@@ -78,6 +78,8 @@ const Result = z.object({
   owing: z.number().int().default(0),
   /** Of a computed figure: the values that it was computed from. Absent for more than 60, and in older snapshots. */
   inputIds: z.array(Id).optional(),
+  /** Of a result computed from shorter periods, all present, where any of their figures was read from a document. */
+  readParts: z.object({ periods: z.array(PeriodCode), isSum: z.boolean() }).optional(),
 });
 
 /** Change from the previous year: `percent` for levels, `points` for indicators that are percentages themselves. */

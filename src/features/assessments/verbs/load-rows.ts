@@ -180,6 +180,13 @@ const ofMade = (one: Made): Figure => ({
   stated: [],
 });
 
+const readPartsOf = (made: Made, figures: Figures): Pick<Figure, 'readParts'> => {
+  if (!made.isRead || !made.madeOf || isPartial(made)) return {};
+  const periods = [...new Set(made.inputs?.map(({ period }) => period))].filter((one) => one.includes('-'));
+  const isSum = made.how === 'periods' && figures.indicators.get(made.indicatorId)?.timeAggregation === 'sum';
+  return { readParts: { periods, isSum } };
+};
+
 const figureOf = (part: Part, figures: Figures, period = part.period): Figure | null => {
   if (!part.indicator) return null;
   const value = figures.best(part.indicator.id, part.unit.id, period);
@@ -193,10 +200,11 @@ const figureOf = (part: Part, figures: Figures, period = part.period): Figure | 
   const reported = ofPart && figures.best(part.indicator.id, part.unit.id, ofPart);
   // The level at the end of the period is its result.
   const isWhole = !isIncomplete(made.madeOf);
-  if (reported) return { ...ofValue(reported), madeOf: made.madeOf, ...(isWhole && { period }) };
+  const parts = readPartsOf(made, figures);
+  if (reported) return { ...ofValue(reported), ...parts, madeOf: made.madeOf, ...(isWhole && { period }) };
   const { value: exact, ...rest } = ofMade(made);
   const plans = part.baselines.flatMap((one) => [one.value, one.valueMin, one.valueMax]);
-  return { ...rest, value: exact && roundMade(exact, part.indicator.decimals, plans) };
+  return { ...rest, ...parts, value: exact && roundMade(exact, part.indicator.decimals, plans) };
 };
 
 const changeOf = (part: Part, value: Figure | null, figures: Figures): PartRow['change'] => {

@@ -10,6 +10,8 @@ export type Coverage = {
   /** The reported figures in the total; for a reported figure, itself. */
   valueIds: string[];
   hasEstimate: boolean;
+  /** True if any of them was read from a passage of a document. */
+  hasPassage: boolean;
 };
 
 const isFigure = sql`v.superseded_at is null and v.kind <> 'forecast' and v.value is not null`;
@@ -64,11 +66,11 @@ export const mapCoverage = async (
       join org_unit o on o.body_id = plenum_body() and o.parent_id = n.id
       where exists (select ${storedTotal(unit, period)}) and not exists (select ${ownValue(unit, period)} and ${isFigure})),
     answered as materialized (
-      select n.*, own.id as value_id, 'estimate' in (own.kind, own.vintage) as is_estimate,
+      select n.*, own.id as value_id, 'estimate' in (own.kind, own.vintage) as is_estimate, own.has_passage,
         own.id is not null or exists (select ${storedTotal(unit, period)}) as is_included
       from node n join cell c using (key)
       left join lateral (
-        select v.id, v.kind, v.vintage ${ownValue(unit, period)} and ${isFigure}
+        select v.id, v.kind, v.vintage, v.source_start is not null as has_passage ${ownValue(unit, period)} and ${isFigure}
         order by figure_place(v.vintage, v.kind) limit 1) own on true),
     sibling as (
       select n.key, n.parent_id, n.kind, n.is_included,
@@ -101,7 +103,7 @@ export const mapCoverage = async (
       where n.parent_id is not null)
     select key, case when key in (select key from with_dues) then 0 else coalesce(min(m.units), 0)::int end as missing,
       coalesce(jsonb_agg(value_id order by id) filter (where value_id is not null), '[]') as "valueIds",
-      coalesce(bool_or(is_estimate), false) as "hasEstimate"
+      coalesce(bool_or(is_estimate), false) as "hasEstimate", coalesce(bool_or(has_passage), false) as "hasPassage"
     from answered left join missing m using (key) group by key`.execute(db);
   return new Map(rows.map(({ key, ...coverage }) => [key, coverage]));
 };

@@ -13,6 +13,8 @@ export type Trace = {
   inputIds: string[];
   /** True if any of them is an estimate. */
   isEstimate: boolean;
+  /** True if any of them was read from a document. */
+  isRead: boolean;
 };
 
 export const traceFigures = async <T extends Traceable>(
@@ -39,6 +41,7 @@ export const traceFigures = async <T extends Traceable>(
       owing: Math.max(owed, ...inputs.map((one) => one?.missing ?? 0)),
       inputIds: [...new Set(inputs.flatMap((one) => one?.valueIds ?? []))],
       isEstimate: inputs.some((one) => one?.hasEstimate),
+      isRead: inputs.some((one) => one?.hasPassage),
     };
   });
 };
