@@ -10,7 +10,7 @@ import { issueDay } from './header.ts';
 import { withClauseIn, withTotalIn } from './linking/clauses.ts';
 import { withDefinedAbbreviations } from './naming/defined-abbreviations.ts';
 import { withStandardNames } from './naming/standard-names.ts';
-import { estimatedBefore, schoolYearIn, withinReport } from './reported-periods.ts';
+import { estimatedBefore, schoolYearIn, sinceJanuary, withinReport } from './reported-periods.ts';
 import { overlaps } from './rules/findings.ts';
 import { settleMeasures } from './rules/settle-facts.ts';
 import { withTargetList } from './target-list/index.ts';
@@ -29,6 +29,7 @@ export const toPlacedMeasures = (read: Facts, text: string): MeasureFact[] =>
     .map(withTotalIn(text))
     .map(schoolYearIn(read, text))
     .map(withinReport(read, text))
+    .map(sinceJanuary(text))
     .map(estimatedBefore(issueDay(read)));
 
 /** The rules take a line break for the end of a paragraph, but a fact quotes the text as it is stored. */

@@ -15,11 +15,18 @@ await adoptTargets(world, [
   'Diện tích rừng trồng mới đạt 400 ha',
   'Có thêm 8 xã đạt chuẩn nông thôn mới',
   'Tốc độ tăng trưởng GRDP đạt 7,5%',
+  'Tổng thu ngân sách đạt 5.900 tỷ đồng',
 ]);
 const results = async () =>
   must(await world.call('nga', yearPapers.listYearPapers, { year: 2024 })).columns.map(({ result }) =>
     result ? `${result.value} ${result.period}` : null,
   );
+const REVENUE = [
+  '1.500 tỷ đồng, đạt 25,4%',
+  '2.900 tỷ đồng, đạt 49,2%',
+  '4.100 tỷ đồng, đạt 69,5%',
+  '5.400 tỷ đồng, đạt 91,5%',
+];
 const shown = [];
 for (const [at, quarter] of ['I', 'II', 'III', 'IV'].entries()) {
   const n = at + 1;
@@ -27,7 +34,8 @@ for (const [at, quarter] of ['I', 'II', 'III', 'IV'].entries()) {
     world,
     `Số: ${n}/BC-CTK\nNgày 27 tháng ${n * 3} năm 2024\nBÁO CÁO\nTình hình kinh tế - xã hội quý ${quarter} năm 2024\n
 Diện tích dừa hữu cơ đạt 18.${n}00 ha. Tổng đàn bò đạt 22${n}.000 con. Tỷ lệ dân số tham gia bảo hiểm y tế đạt 9${n},7%.
-Diện tích rừng trồng mới đạt 1${n}0 ha. Trong quý có thêm ${n} xã đạt chuẩn nông thôn mới. Tốc độ tăng trưởng GRDP quý ${quarter} đạt 6,${n}%.`,
+Diện tích rừng trồng mới đạt 1${n}0 ha. Trong quý có thêm ${n} xã đạt chuẩn nông thôn mới. Tốc độ tăng trưởng GRDP quý ${quarter} đạt 6,${n}%.
+Tổng thu ngân sách đạt ${REVENUE[at]} dự toán.`,
   );
   shown.push(await results());
 }
@@ -42,6 +50,9 @@ it('takes the level of the fourth quarter as that of the year', () =>
 it('sums what was added in each quarter', () => expect(fourth?.slice(3, 5)).toEqual(['500 2024', '10 2024']));
 
 it('does not take the growth of a quarter as that of the year', () => expect(fourth?.[5]).toMatch(/-Q\d$/));
+
+it('does not sum totals since January', () =>
+  expect([third?.[6], fourth?.[6]]).toEqual(['4100 2024-9M', '5400 2024']));
 
 it('states the levels in the draft', async () => {
   const text = plainText((await composeDraft(world)).content);

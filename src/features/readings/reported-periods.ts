@@ -1,9 +1,10 @@
 // Corrects the period and kind of a result by what its document can know on the day it was written.
-import { parsePeriod } from '../../kernel/period.ts';
+import { firstMonths, parsePeriod } from '../../kernel/period.ts';
 import type { Facts } from '../../prose/facts.ts';
 import type { MeasureFact } from './contract.ts';
 import { issueDay, monthsReported } from './header.ts';
 import { isPlanned } from './proposals.ts';
+import { guessIndicatorFields } from './rules/new-indicator.ts';
 
 const WHOLE_YEAR =
   /(?<!(?:% (?:so với )?|vượt )(?:kế hoạch|dự toán|mục tiêu|chỉ tiêu) )cả năm|ước (?:thực hiện |tính )?năm|đến cuối năm/iu;
@@ -16,6 +17,12 @@ const SEASON_OVER =
 
 /** Recruits are called up once a year, in spring. */
 const CALL_UP = /(?:giao(?: nhận)?|tuyển) quân|nhập ngũ/iu;
+
+const sentenceUpTo = (text: string, { end }: MeasureFact): string =>
+  text
+    .slice(Math.max(0, end - SENTENCE_LENGTH), end)
+    .split(/\n|\. /)
+    .at(-1) ?? '';
 
 const isOtherYear = ({ period }: MeasureFact, months: string): boolean =>
   period != null && !period.startsWith(months.slice(0, 4));
@@ -44,17 +51,56 @@ export const withinReport = (read: Facts, text: string) => {
     if (months && !isPlanned(fact) && isToCome(fact, months)) return { ...fact, period: months };
     if (!months || isPlanned(fact) || fact.period !== months.slice(0, 4)) return fact;
     if (fact.text.includes('\t')) return fact;
-    const sentence =
-      text
-        .slice(Math.max(0, fact.end - SENTENCE_LENGTH), fact.end)
-        .split(/\n|\. /)
-        .at(-1) ?? '';
+    const sentence = sentenceUpTo(text, fact);
     if (forecastAt >= 0 && forecastAt < fact.end)
       return FORECASTS.test(sentence) ? { ...fact, measureKind: 'estimate' } : fact;
     if (fact.measureKind === 'estimate' && !ONE_OF_SEASONS.test(sentence)) return fact;
     const isSum = /(?:đồng|USD)$/u.test(fact.unit ?? '') || /giải ngân/iu.test(fact.indicator);
     const isOfYear = !isSum && sentence.includes(fact.period) && !ONE_OF_SEASONS.test(sentence);
     return isOfYear ? fact : { ...fact, period: months };
+  };
+};
+
+const QUARTER = /(?<!\p{L})quý(?!\p{L})/iu;
+const OF_QUARTER = /riêng|trong quý|(?:kế hoạch|dự toán|KH) (?:giao |của )?quý|quý trước/iu;
+const OF_YEAR_PLAN = /(?:kế hoạch|dự toán|KH|nghị quyết)[^,;.%\d]{0,25} năm(?! trước| ngoái)/iu;
+const ON_PLAN = /^pct_of_(?:plan|.+_estimate)$/;
+/** In per cent of the year's plan: far above the 25 of an even quarter. */
+const MOST_IN_QUARTER = 40;
+/** In points: how far a total since January is from the elapsed share of the year. */
+const NEAR = 25;
+
+/** A plan that is not called the year's may be the quarter's, whose shares are near 100. */
+const isShareSoFar = ({ relations }: MeasureFact, sentence: string, months: number): boolean => {
+  const elapsed = (100 * months) / 12;
+  const isOfYear = OF_YEAR_PLAN.test(sentence);
+  if (!isOfYear && QUARTER.test(sentence) && months > 6) return false;
+  return relations.some(({ type, value }) => {
+    if (!value || (type !== 'vs_plan_pct' && !ON_PLAN.test(type))) return false;
+    const share = Number(value) + (type === 'vs_plan_pct' ? 100 : 0);
+    return share >= Math.max(MOST_IN_QUARTER, elapsed - NEAR) && (isOfYear || share < elapsed + NEAR);
+  });
+};
+
+/**
+ * "Đạt 69,5% dự toán" in the report of the third quarter shows a total since January. So are the flows that follow it
+ * in its sentence. The function is called with the facts in the order of the text.
+ */
+export const sinceJanuary = (text: string) => {
+  let total: MeasureFact | undefined;
+  return (fact: MeasureFact): MeasureFact => {
+    const period = parsePeriod(fact.period ?? '');
+    if (period?.kind !== 'quarter' || period.fromMonth === 1 || isPlanned(fact)) return fact;
+    const sentence = sentenceUpTo(text, fact);
+    if (fact.text.includes('\t') || OF_QUARTER.test(sentence)) return fact;
+    const isFlow =
+      fact.isAddition || guessIndicatorFields(fact.indicator, fact.unit ?? null).timeAggregation === 'sum';
+    if (!isFlow) return fact;
+    const between = total && total.period === fact.period ? text.slice(total.end, fact.end) : '';
+    const follows = between !== '' && sentence.endsWith(between) && !QUARTER.test(between);
+    if (!follows && !isShareSoFar(fact, sentence, period.toMonth)) return fact;
+    total = fact;
+    return { ...fact, period: firstMonths(period.year, period.toMonth) };
   };
 };
 
