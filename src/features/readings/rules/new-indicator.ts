@@ -33,6 +33,11 @@ const STOCK = anyOf(
 const SEASONAL = anyOf(
   'dien tich.* (lua|ngo|rau|mau|luong thuc|vu|hang nam|bi|nhiem|thiet hai|chuyen doi|tai canh|khai thac|cham soc|tha nuoi|san xay dung)',
 );
+/** Areas of work done: a report may give those of its own period or all so far. */
+const WORKED = anyOf(
+  'dien tich.* (giai phong mat bang|gpmb|tich tu|thu hoi|boi thuong|den bu|ban giao|dau gia|cho thue|don dien|cai tao|khoanh nuoi|hoan thanh|trong (lai|thay the|bo sung))',
+);
+const PER_AREA = anyOf('(tren|moi) (1 ?|01 |mot )?(ha|hec ?-?ta|don vi dien tich)');
 /** Shares that describe a state, unlike those of the events of a period (files settled on time). */
 const COVERAGE = anyOf(
   'tham gia bao hiem|bao phu|che phu|ho (can )?ngheo|nuoc sach|qua dao tao|dat chuan|do thi hoa|no xau',
@@ -66,9 +71,11 @@ const aggregationOf = (
 ): GuessedFields['timeAggregation'] => {
   if (unit === null || GROWTH.test(name) || PER_HEAD.test(`${name} ${unit}`) || unit.includes('/'))
     return 'none';
+  if (PER_AREA.test(name)) return 'none';
   if (isPercent(unit))
     return COVERAGE.test(name) && !RELATIVE.test(name) && !ADDED.test(name) ? 'last' : 'none';
   if (ADDED.test(name) && !name.includes('luy ke')) return 'sum';
+  if (WORKED.test(name) && !name.includes('luy ke')) return 'none';
   if (STOCK.test(name)) return RELATIVE.test(name) || SEASONAL.test(name) ? 'none' : 'last';
   return frequency !== 'year' && FLOW.test(name) && !name.includes('chi so') ? 'sum' : 'none';
 };
