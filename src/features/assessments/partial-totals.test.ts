@@ -91,7 +91,8 @@ describe('a total over districts without due dates', () => {
     await report(TINH, '80', '2021-9M');
     expect(await row()).toMatchObject({ result: { value: '80', period: '2021-9M', owing: 0 } });
     for (const quarter of QUARTERS) await report(TINH, '30', quarter);
-    expect(await row()).toMatchObject({ ...RATED, result: { value: '120' } });
+    // Nine months and the fourth quarter.
+    expect(await row()).toMatchObject({ ...RATED, result: { value: '110' } });
   });
 
   it('names the districts’ figures, and is an estimate if one of them is', async () => {

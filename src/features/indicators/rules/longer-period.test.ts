@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { getPeriod } from '../../../kernel/period.ts';
 import { deriveFrom, periodsWithin } from './longer-period.ts';
 
 const figures = (of: Record<string, string>) =>
@@ -40,6 +41,50 @@ describe('a longer period', () => {
       value: '30',
       madeOf: { from: 'half', of: 2, there: 2 },
     });
+  });
+
+  it.each([
+    ['2021', { Q1: '400', Q2: '420', H1: '900', Q3: '430', Q4: '440' }, '1770', 'H1 Q3 Q4'],
+    ['2021', { H1: '900', Q3: '430', Q4: '440' }, '1770', 'H1 Q3 Q4'],
+    ['2021', { H1: '900', '9M': '1350', Q3: '430', Q4: '440' }, '1790', '9M Q4'],
+    ['2021', { '11M': '1600', 12: '150' }, '1750', '11M 12'],
+    ['2021', { H1: '900', '9M': '1350', H2: '880' }, '1780', 'H1 H2'],
+    ['2021', { '6M': '900', H2: '880' }, '1780', '6M H2'],
+    ['2021-9M', { H1: '900', Q3: '430' }, '1330', 'H1 Q3'],
+  ])('%s adds to the longest figure since January in %o', (code, parts, value, used) => {
+    const all = figures(Object.fromEntries(Object.entries(parts).map(([part, n]) => [`2021-${part}`, n])));
+    const derived = deriveFrom(code, 'sum', all);
+    expect(derived).toMatchObject({ value, periods: used.split(' ').map((part) => `2021-${part}`) });
+    expect(derived?.madeOf.there).toBe(derived?.madeOf.of);
+  });
+
+  it('is incomplete where its parts leave a gap', () =>
+    expect(deriveFrom('2021', 'sum', figures({ '2021-H1': '900', '2021-Q4': '440' }))?.madeOf.there).toBe(1));
+
+  it('does not prefer a longer total that covers fewer units', () => {
+    const total = (value: string, unitCount: number) => ({ value, how: 'units' as const, unitCount });
+    const totals = new Map([1, 2, 3, 4].map((q) => [`2021-Q${q}`, total('30', 3)]));
+    expect(deriveFrom('2021', 'sum', totals.set('2021-H1', total('20', 1)))?.value).toBe('120');
+  });
+
+  it('counts each month once in a complete sum, whichever periods are reported', async () => {
+    // Each month is a power of two, so only all twelve, once each, give 4095.
+    const sumIn = (code: string) =>
+      String(2 ** getPeriod(code).toMonth - 2 ** (getPeriod(code).fromMonth - 1));
+    await fc.assert(
+      fc.property(fc.subarray(periodsWithin('2021')), (codes) => {
+        const derived = deriveFrom(
+          '2021',
+          'sum',
+          new Map(codes.map((code) => [code, { value: sumIn(code) }])),
+        );
+        if (!derived) return;
+        expect(derived.value === '4095').toBe(derived.madeOf.there === derived.madeOf.of);
+        expect(derived.periods.reduce((sum, code) => sum + Number(sumIn(code)), 0)).toBe(
+          Number(derived.value),
+        );
+      }),
+    );
   });
 
   it('with cumulative figures equals the one that reaches furthest', () => {

@@ -1,14 +1,20 @@
 // Computes a year (or half-year, nine months, quarter) from its shorter periods, where it was not reported itself.
 
 import { Decimal, type DecimalString, toDecimalString } from '../../../kernel/decimal.ts';
-import type { MadeOf } from '../../../kernel/figures.ts';
+import type { FigureHow, MadeOf } from '../../../kernel/figures.ts';
 import { mustGet } from '../../../kernel/must-get.ts';
-import { getPeriod, type PeriodKind, parsePeriod } from '../../../kernel/period.ts';
+import { firstMonths, getPeriod, type Period, type PeriodKind, parsePeriod } from '../../../kernel/period.ts';
 import { type Adding, ratioOf } from './totals.ts';
 
 type Way = 'sum' | 'last' | 'mean' | 'cumulative' | 'none';
 type Shorter = Extract<PeriodKind, 'month' | 'quarter' | 'half'>;
-type Part = { value: DecimalString; numerator?: DecimalString | null; denominator?: DecimalString | null };
+type Part = {
+  value: DecimalString;
+  numerator?: DecimalString | null;
+  denominator?: DecimalString | null;
+  how?: FigureHow;
+  unitCount?: number;
+};
 type Derived = {
   value: DecimalString;
   numerator: DecimalString | null;
@@ -39,9 +45,11 @@ export const periodsWithin = (code: string): string[] => {
   const { year, fromMonth, toMonth } = getPeriod(code);
   const soFar =
     fromMonth === 1 && parsePeriod(code)?.kind !== 'span'
-      ? Array.from({ length: Math.min(11, toMonth - 1) }, (_, at) => `${year}-${at + 1}M`).filter(parsePeriod)
+      ? Array.from({ length: Math.min(11, toMonth - 1) }, (_, at) => at + 1)
+          .flatMap((months) => [`${year}-${months}M`, firstMonths(year, months)])
+          .filter(parsePeriod)
       : [];
-  return [...KINDS.flatMap((kind) => partsOf(code, kind)), ...soFar];
+  return [...new Set([...KINDS.flatMap((kind) => partsOf(code, kind)), ...soFar])];
 };
 
 /**
@@ -54,8 +62,55 @@ export const shareOfYear = (code: string): MadeOf | null => {
   return kind === 'year' || kind === 'span' ? null : { from: kind, of: 12 / LENGTHS[kind], there: 1 };
 };
 
+type Chosen = Pick<Derived, 'periods' | 'madeOf'>;
+
+/** The kind of period with all parts, else the one with most. */
+const chooseOneKind = (code: string, figures: ReadonlyMap<string, Part>): Chosen | undefined => {
+  const found = KINDS.map((from) => {
+    const parts = partsOf(code, from);
+    const periods = parts.filter((part) => figures.has(part));
+    return { periods, madeOf: { from, of: parts.length, there: periods.length } };
+  }).filter(({ periods }) => periods.length > 0);
+  return (
+    found.find(({ madeOf }) => madeOf.of === madeOf.there) ??
+    found.toSorted((a, b) => b.periods.length - a.periods.length)[0]
+  );
+};
+
 /**
- * Uses the kind of period with all parts, else the one with most. Null: no time aggregation, no figures, or a rate
+ * Parts of any kinds that fill the period without gaps, the longest first: a half-year includes the revisions of its
+ * quarters. A total that lacks some of the units, or a rate without its terms, does not replace shorter periods.
+ */
+const chooseLongest = (
+  code: string,
+  figures: ReadonlyMap<string, Part>,
+  isRate: boolean,
+): Chosen | undefined => {
+  const { fromMonth, toMonth } = getPeriod(code);
+  const within = periodsWithin(code).filter((part) => figures.has(part));
+  const mostUnits = Math.max(...within.map((part) => mustGet(figures, part).unitCount ?? 0));
+  const usable = within
+    .filter((part) => {
+      const { how, unitCount, numerator, denominator } = mustGet(figures, part);
+      return (how !== 'units' || unitCount === mostUnits) && (!isRate || (numerator && denominator));
+    })
+    .map(getPeriod)
+    .toSorted((a, b) => b.fromMonth - a.fromMonth || a.toMonth - b.toMonth);
+  // By first month, the parts from there to the end; a longer part replaces a shorter one.
+  const rests = new Map<number, Period[]>([[toMonth + 1, []]]);
+  for (const part of usable) {
+    const rest = rests.get(part.toMonth + 1);
+    if (rest) rests.set(part.fromMonth, [part, ...rest]);
+  }
+  const parts = rests.get(fromMonth);
+  if (!parts) return undefined;
+  const from = KINDS.find((kind) => parts.every((part) => part.kind === kind)) ?? 'month';
+  const of = (toMonth - fromMonth + 1) / LENGTHS[from];
+  return { periods: parts.map((part) => part.code), madeOf: { from, of, there: of } };
+};
+
+/**
+ * Null: no time aggregation, no figures, or a rate
  * whose denominators add up to zero. Rates cannot be added up: with the aggregation "sum" they are computed from
  * numerators and denominators.
  */
@@ -68,22 +123,15 @@ export const deriveFrom = (
   if (way === 'none') return null;
   if (way === 'cumulative') return soFarIn(code, figures);
   if (way === 'last') return latestIn(code, figures);
-  const found = KINDS.map((kind) => {
-    const parts = partsOf(code, kind);
-    return { kind, parts, there: parts.filter((part) => figures.has(part)) };
-  }).filter(({ there }) => there.length > 0);
-  const best =
-    found.find(({ parts, there }) => parts.length === there.length) ??
-    found.toSorted((a, b) => b.there.length - a.there.length)[0];
+  const isRate = adding.unitAggregation === 'ratio' || adding.unitAggregation === 'weighted_mean';
+  const best = (way === 'sum' && chooseLongest(code, figures, isRate)) || chooseOneKind(code, figures);
   if (!best) return null;
-  const parts = best.there.map((part) => mustGet(figures, part));
-  const madeOf = { from: best.kind, of: best.parts.length, there: best.there.length };
+  const parts = best.periods.map((part) => mustGet(figures, part));
   const [numerator, denominator] = [sumOf(parts, 'numerator'), sumOf(parts, 'denominator')];
   const made = {
     numerator: numerator && toDecimalString(numerator),
     denominator: null,
-    madeOf,
-    periods: best.there,
+    ...best,
   };
   const sum = sumOf(parts, 'value');
   if (!sum) return null;
@@ -93,8 +141,7 @@ export const deriveFrom = (
       denominator: denominator && toDecimalString(denominator),
       value: toDecimalString(sum.dividedBy(parts.length).toDecimalPlaces(12)),
     };
-  if (adding.unitAggregation !== 'ratio' && adding.unitAggregation !== 'weighted_mean')
-    return { ...made, numerator: null, value: toDecimalString(sum) };
+  if (!isRate) return { ...made, numerator: null, value: toDecimalString(sum) };
   if (!numerator || !denominator) return null;
   const value = ratioOf(numerator, denominator, adding.unitAggregation === 'ratio' ? adding.ratioScale : 1);
   return value === null ? null : { ...made, denominator: toDecimalString(denominator), value };
