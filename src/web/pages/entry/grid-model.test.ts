@@ -115,6 +115,7 @@ describe('a figure computed from others in the grid', () => {
       makeModel(placeGrid(shown), as, { [keyOf(cell)]: typed }, () => true).viewOf({ row: 0, column: 2 });
     expect(at(year).soFar).toEqual({
       value: '12.5',
+      periods: ['2021-01', '2021-02'],
       numerator: null,
       denominator: null,
       madeOf: { from: 'month', of: 12, there: 2 },
