@@ -123,3 +123,9 @@ describe('of two results in one clause', () => {
     expect(paragraph(removeOnlyResult(content(TEXT), itemAt(ALL, at).factIds, ALL))).toBe(rest),
   );
 });
+
+test('keeps a rate and its plan when the count in its brackets is taken out', () => {
+  const all = [result('Tỷ lệ xã đạt [a:68%] (kế hoạch [c:70%]).'), result('Có [b:32/47 xã].')];
+  const text = content('Tỷ lệ xã đạt [a:68%] ([b:32/47 xã]; kế hoạch [c:70%]).');
+  expect(plainText(removeOnlyResult(text, ['b'], all))).toMatch(/\nTỷ lệ xã đạt 68% \(kế hoạch 70%\)\.$/);
+});

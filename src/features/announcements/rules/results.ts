@@ -23,6 +23,12 @@ const NAMELESS =
 /** Sentences and the clauses of a list end here; a full stop within a number has no space after it. */
 const BOUNDARY = new RegExp(`[.;](?=\\s|$)(?!${NAMELESS.source})`, 'gu');
 
+/** A semicolon within brackets ends no clause: "đạt 68% (32/47 xã; kế hoạch 70%)". */
+const listBoundaries = (text: string): number[] => {
+  const masked = text.replace(/\([^()]*\)/g, (bracket) => bracket.replaceAll(';', ','));
+  return [...masked.matchAll(BOUNDARY)].map(({ index }) => index);
+};
+
 const upperFirst = (runs: readonly Run[]): Run[] =>
   runs.map((run, i) =>
     i === 0 && !run.factId
@@ -35,7 +41,7 @@ const withoutClause = (runs: readonly Run[], factIds: ReadonlySet<string>): Run[
   const numbers = spanOf(runs, factIds);
   if (!numbers) return [...runs];
   const text = textOf(runs);
-  const marks = [...text.matchAll(BOUNDARY)].map(({ index }) => index);
+  const marks = listBoundaries(text);
   const before = marks.findLast((mark) => mark < numbers.from) ?? -1;
   const after = marks.find((mark) => mark >= numbers.to) ?? text.length;
   const opensSentence = before < 0 || text[before] === '.';
