@@ -3,6 +3,7 @@ export * from './rules/copied-sentences.ts';
 export * from './rules/link-numbers.ts';
 export * from './rules/publishing.ts';
 export * from './rules/remarks.ts';
+export * from './rules/remove-result.ts';
 export * from './rules/results.ts';
 export * from './rules/sentences.ts';
 export * from './rules/toggle-result.ts';

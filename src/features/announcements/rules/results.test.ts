@@ -3,7 +3,8 @@ import type { Area } from '../../../kernel/figures.ts';
 import { itemAt } from '../../../kernel/must-get.ts';
 import type { Content, Run } from '../contract/content.ts';
 import { plainText } from './content.ts';
-import { addResult, removeOnlyResult, removeResult } from './results.ts';
+import { removeOnlyResult, removeResult } from './remove-result.ts';
+import { addResult } from './results.ts';
 
 /** "[a:5.317 tỷ đồng]" is a live number with the id a. */
 const runs = (text: string): Run[] =>
@@ -128,4 +129,39 @@ test('keeps a rate and its plan when the count in its brackets is taken out', ()
   const all = [result('Tỷ lệ xã đạt [a:68%] (kế hoạch [c:70%]).'), result('Có [b:32/47 xã].')];
   const text = content('Tỷ lệ xã đạt [a:68%] ([b:32/47 xã]; kế hoạch [c:70%]).');
   expect(plainText(removeOnlyResult(text, ['b'], all))).toMatch(/\nTỷ lệ xã đạt 68% \(kế hoạch 70%\)\.$/);
+});
+
+describe('what stays when a result is taken out', () => {
+  const without = (text: string, factId: string, own: string[] = [], composed = text) =>
+    paragraph(
+      removeOnlyResult(
+        content(text),
+        [factId],
+        own.map((one) => result(one)),
+        [runs(composed)],
+      ),
+    );
+
+  test.each([
+    ['Cơ cấu: nông nghiệp [a:24%]; dịch vụ [b:33%].', 'Cơ cấu: dịch vụ 33%.'],
+    ['Xuất khẩu: [a:24 triệu USD]; nhập khẩu [b:33 triệu USD].', 'Nhập khẩu 33 triệu USD.'],
+    ['Lúa: sản lượng [a:24 tấn]; ngô: sản lượng [b:33 tấn].', 'Ngô: sản lượng 33 tấn.'],
+  ])('keeps only a lead-in of the whole list "%s"', (text, rest) => expect(without(text, 'a')).toBe(rest));
+
+  const TRAINED = 'Tỷ lệ qua đào tạo đạt [a:66%]. Trong đó, tỷ lệ có bằng đạt [b:29%]. Thu đạt [c:9 tỷ].';
+  const OWN = ['Tỷ lệ lao động có bằng đạt [b:29%].', 'Tổng thu đạt [c:9 tỷ].'];
+
+  test('gives the parts of a whole their full names', () =>
+    expect(without(TRAINED, 'a', OWN)).toBe('Tỷ lệ lao động có bằng đạt 29%. Thu đạt 9 tỷ.'));
+
+  test('keeps the words of parts that the editor has changed', () =>
+    expect(without(TRAINED.replace('có bằng', 'thợ lành nghề'), 'a', OWN, TRAINED)).toBe(
+      'Tỷ lệ thợ lành nghề đạt 29%. Thu đạt 9 tỷ.',
+    ));
+
+  test('keeps the parts behind the other result of their whole', () => {
+    const text = 'GRDP đạt [a:90 tỷ], tăng [b:9%]. Trong đó, dịch vụ tăng [c:8%].';
+    const own = ['GRDP tăng [b:9%].', 'GRDP đạt [a:90 tỷ].', 'GRDP dịch vụ tăng [c:8%].'];
+    expect(without(text, 'a', own)).toBe('GRDP tăng 9%. Trong đó, dịch vụ tăng 8%.');
+  });
 });

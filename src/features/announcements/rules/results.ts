@@ -1,12 +1,12 @@
-// Taking a result out of a text and putting one in: the whole clause with its numbers, and the punctuation around it.
+// Putting a result into a text, beside the results of its theme.
 import { AREA_WORDS, AREAS } from '../../../kernel/figures.ts';
 import type { Block, Content, Run } from '../contract/content.ts';
 import type { ResultItem } from '../contract/staff.ts';
-import { listRuns, mapBlocks, mapRuns, textOf } from './content.ts';
-import { listSentenceEnds, OF_WHICH, type Span, sliceRuns, trimStart } from './sentences.ts';
+import { listRuns, mapBlocks, textOf } from './content.ts';
+import { listSentenceEnds, type Span, sliceRuns } from './sentences.ts';
 
 /** From the first to the last of the numbers. */
-const spanOf = (runs: readonly Run[], factIds: ReadonlySet<string>): Span | null => {
+export const spanOf = (runs: readonly Run[], factIds: ReadonlySet<string>): Span | null => {
   let at = 0;
   let span = null as Span | null;
   for (const run of runs) {
@@ -17,58 +17,8 @@ const spanOf = (runs: readonly Run[], factIds: ReadonlySet<string>): Span | null
   return span;
 };
 
-/** "…; còn 2%", "…; tương đương 9 USD": a figure without a name cannot stay without the clause before it. */
-const NAMELESS =
-  / (?:(?:ở|thể|khu vực) (?:đô thị|thành thị|nông thôn|nhẹ cân|thấp còi) )?(?:tương đương|ở mức|(?:ước )?(?:(?:giảm )?còn|đạt|thực hiện|tăng|giảm)) (?:\p{L}+ )?\d/u;
-/** Sentences and the clauses of a list end here; a full stop within a number has no space after it. */
-const BOUNDARY = new RegExp(`[.;](?=\\s|$)(?!${NAMELESS.source})`, 'gu');
-
-/** A semicolon within brackets ends no clause: "đạt 68% (32/47 xã; kế hoạch 70%)". */
-const listBoundaries = (text: string): number[] => {
-  const masked = text.replace(/\([^()]*\)/g, (bracket) => bracket.replaceAll(';', ','));
-  return [...masked.matchAll(BOUNDARY)].map(({ index }) => index);
-};
-
-const upperFirst = (runs: readonly Run[]): Run[] =>
-  runs.map((run, i) =>
-    i === 0 && !run.factId
-      ? { ...run, text: run.text.replace(/\p{L}/u, (letter) => letter.toLocaleUpperCase('vi')) }
-      : run,
-  );
-
-/** The runs without the clause that holds these numbers; the same runs where there is none. */
-const withoutClause = (runs: readonly Run[], factIds: ReadonlySet<string>): Run[] => {
-  const numbers = spanOf(runs, factIds);
-  if (!numbers) return [...runs];
-  const text = textOf(runs);
-  const marks = listBoundaries(text);
-  const before = marks.findLast((mark) => mark < numbers.from) ?? -1;
-  const after = marks.find((mark) => mark >= numbers.to) ?? text.length;
-  const opensSentence = before < 0 || text[before] === '.';
-  const rest = { from: after + 1, to: text.length };
-  if (!opensSentence) {
-    // "a; b." without b is "a.": the mark after the clause takes the place of the one before it.
-    return [...sliceRuns(runs, { from: 0, to: before }), ...sliceRuns(runs, { ...rest, from: after })];
-  }
-  const head = sliceRuns(runs, { from: 0, to: before + 1 });
-  // The parts that followed would seem to be those of the sentence before.
-  const skipped = text.startsWith(OF_WHICH, rest.from) ? OF_WHICH.length - 1 : 0;
-  const tail = sliceRuns(runs, { ...rest, from: rest.from + skipped });
-  if (text[after] === ';' && text.startsWith(OF_WHICH, before + 1))
-    return [...sliceRuns(runs, { from: 0, to: before + OF_WHICH.length }), ...tail];
-  return [...head, ...(text[after] === ';' || skipped ? upperFirst(tail) : tail)];
-};
-
 export const holdsResult = (runs: readonly Run[], factIds: readonly string[]): boolean =>
   runs.some((run) => run.factId !== undefined && factIds.includes(run.factId));
-
-/** Removes the clause of the result wherever its numbers occur. */
-export const removeResult = (content: Content, factIds: readonly string[]): Content => {
-  const ids = new Set(factIds);
-  return mapRuns(content, (runs) =>
-    holdsResult(runs, factIds) ? trimStart(withoutClause(runs, ids)) : runs,
-  );
-};
 
 export type Result = Pick<ResultItem, 'area' | 'theme' | 'runs' | 'factIds'>;
 
@@ -174,22 +124,4 @@ export const addResult = (content: Content, result: Result, all: readonly Result
     ? addBeside(content, later, 'before', result)
     : earlier && addBeside(content, earlier, 'after', result);
   return added ?? addToArea(content, result);
-};
-
-/** Removes the result with these numbers. Those that shared its clause ("4 tổ chức và 168 đảng viên") get sentences of their own. */
-export const removeOnlyResult = (
-  content: Content,
-  factIds: readonly string[],
-  all: readonly Result[],
-): Content => {
-  const rest = removeResult(content, factIds);
-  const [before, after] = [listRuns(content), listRuns(rest)];
-  return all
-    .filter(
-      (one) =>
-        !holdsResult(one.runs, factIds) &&
-        holdsResult(before, one.factIds) &&
-        !holdsResult(after, one.factIds),
-    )
-    .reduce((text, one) => addResult(text, one, all), rest);
 };

@@ -174,9 +174,12 @@ export const useWorkingCopy = (loaded: Announcement) => {
     replaceContent: (content: Content) => change({ content }, { isFromEditor: false }),
     removeClause: async (factId: string) => {
       // Without a connection the whole clause is removed, with any other result in it.
-      const { results } = await call(contract.listAnnouncementResults, { id }).catch(() => ({ results: [] }));
+      const { results, sentences } = await call(contract.listAnnouncementResults, { id }).catch(() => ({
+        results: [],
+        sentences: [],
+      }));
       change(
-        { content: removeOnlyResult(latest.current.content, [factId], results) },
+        { content: removeOnlyResult(latest.current.content, [factId], results, sentences) },
         { isFromEditor: false },
       );
     },
