@@ -132,3 +132,14 @@ export const tidyContent = (content: Content): Content => ({
     )
     .filter((section) => section.heading !== null || section.blocks.length > 0),
 });
+
+const listEmptyHeadings = ({ sections }: Content): Block[] =>
+  sections.flatMap(({ blocks }) =>
+    blocks.filter(({ kind }, at) => kind === 'heading' && (blocks[at + 1]?.kind ?? 'heading') === 'heading'),
+  );
+
+export const withoutEmptiedHeadings = (content: Content, before: Content): Content => {
+  const emptied = new Set(listEmptyHeadings(content));
+  for (const heading of listEmptyHeadings(before)) emptied.delete(heading);
+  return mapBlocks(content, (block) => (emptied.has(block) ? [] : [block]));
+};

@@ -1,6 +1,6 @@
 // Taking a result out of a text: the whole clause with its numbers, and the punctuation around it.
 import type { Content, Run } from '../contract/content.ts';
-import { listRuns, mapRuns, textOf } from './content.ts';
+import { listRuns, mapRuns, textOf, tidyContent, withoutEmptiedHeadings } from './content.ts';
 import { holdsResult, type Result, spanOf } from './results.ts';
 import { OF_WHICH, sliceRuns, splitSentences, trimStart } from './sentences.ts';
 
@@ -101,7 +101,7 @@ export const removeOnlyResult = (
   const remaining = listRuns(removeResult(content, factIds));
   const others = all.filter((one) => !holdsResult(one.runs, factIds));
   const displaced = others.filter((one) => !holdsResult(remaining, one.factIds));
-  return changeSentences(content, factIds, (sentence) => {
+  const changed = changeSentences(content, factIds, (sentence) => {
     const text = textOf(sentence);
     const own = listOwnSentences(sentence, displaced);
     const rest = withoutClause(sentence, ids);
@@ -113,4 +113,5 @@ export const removeOnlyResult = (
     const named = isAsComposed(parts, sentences) ? listOwnSentences(parts, others) : [];
     return named.length ? spaced(named) : rest;
   });
+  return withoutEmptiedHeadings(tidyContent(changed), tidyContent(content));
 };

@@ -97,7 +97,7 @@ describe('putting a result in', () => {
     expect(plainText(after)).toContain('Lúa đạt 9 tấn.\nTổng thu đạt 12 tỷ. Thu đạt 9 tỷ.');
   });
 
-  test.each([0, 2, 3, 5])('is undone by taking it out (result %i)', (at) => {
+  test.each([0, 2, 3, 5, 7])('is undone by taking it out (result %i)', (at) => {
     expect(plainText(removeOnlyResult(withResult(at), itemAt(ALL, at).factIds, ALL))).toBe(
       plainText(content(TEXT)),
     );
