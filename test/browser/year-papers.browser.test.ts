@@ -109,7 +109,7 @@ it('warns of a target that waits for an answer when the conference opens and abo
 it('links a result by hand, drafts without a conference, and corrects a number from its source', async () => {
   await app.withPage('vanphong', WIDE, async (page) => {
     const resolution = `${PAPERS['nghi-quyet.txt']}- Diện tích rừng trồng mới: 500 ha.\n`;
-    const report = `${PAPERS['ca-nam.txt']}Phủ xanh đồi trọc đạt 512 ha. Sản lượng muối đạt 8.400 tấn.\n`;
+    const report = `${PAPERS['ca-nam.txt']}Phủ xanh đồi trọc đạt 512 ha. Sản lượng muối đạt 8.400 tấn. Sản lượng lúa vụ hè thu đạt 3.100 tấn.\n`;
     await page.goto('/app/readings');
     await page.locator('input[type=file]').setInputFiles(
       [resolution, report].map((text, at) => ({
@@ -145,10 +145,17 @@ it('links a result by hand, drafts without a conference, and corrects a number f
 
     await press(page, 'Chọn kết quả');
     await page.locator('[role=dialog] input:focus').waitFor();
-    await press(page, 'Chưa nêu (1)');
-    await page.getByRole('dialog').locator('.passage').waitFor();
+    await press(page, 'Chưa nêu (2)');
+    const passages = page.getByRole('dialog').locator('.passage');
+    await expect.poll(() => passages.count()).toBe(2);
     await press(page, 'Ẩn đoạn nguồn');
-    expect(await page.getByRole('dialog').locator('.passage').count()).toBe(0);
+    expect(await passages.count()).toBe(1);
+    const doubtful = page.getByRole('checkbox', { name: /3\.100 tấn.*cần đối chiếu/ });
+    await doubtful.press('Space');
+    await text.getByText('3.100 tấn').waitFor();
+    await doubtful.press('Space');
+    await text.getByText('3.100 tấn').waitFor({ state: 'detached' });
+    await page.getByLabel('Tìm kết quả').fill('muối');
     await page.getByLabel('Tìm kết quả').press('ArrowDown');
     await page.keyboard.press('Space');
     await text.getByText('8.400 tấn').waitFor();

@@ -14,6 +14,25 @@ const composed = (...results: YearResult[]): (string | null)[] =>
     .filter(({ isComposed }) => isComposed)
     .map(({ result: { value } }) => value);
 
+describe('a result that waits for the editor', () => {
+  const needsCheck = (one: YearResult, withdrawn: string[] = []) =>
+    listOtherResults([], [one], new Set(withdrawn))[0]?.needsCheck;
+  const credit = money('Tổng dư nợ tín dụng', '42');
+
+  test('needs a check where its name is unclear', () =>
+    expect(needsCheck(result('May ra', '5', '%'))).toBe(true));
+
+  test('needs a check where a later document replaces it', () => {
+    expect(needsCheck({ ...credit, isOutdated: true })).toBe(true);
+    expect(needsCheck(credit, [credit.subjectId])).toBe(true);
+  });
+
+  test('needs no check where it only repeats another', () => {
+    const listed = listOtherResults([], [credit, money('Dư nợ tín dụng', '42', 2)], new Set());
+    expect(listed.filter(({ isComposed }) => !isComposed)).toMatchObject([{ needsCheck: false }]);
+  });
+});
+
 describe('the first draft', () => {
   test.each([
     ['Tổng dư nợ tín dụng', 'tỷ đồng'],

@@ -104,6 +104,8 @@ export type OtherResult = {
   position: Position;
   /** Set into the first draft. */
   isComposed: boolean;
+  /** Left out because its sentence may be unclear or untrue, rather than for lack of room or as a repeat. */
+  needsCheck: boolean;
   /** The subject whose projects or firms it is the capital of. */
   capitalOf: string | undefined;
 };
@@ -149,6 +151,6 @@ export const listOtherResults = (
     const isStatedCapital =
       inDraft.has(capitalOf ?? '') && isResultOfYear(result) && holds(result) && !repeats.has(result);
     const isComposed = composed.includes(result) || isListedOn(result) || isStatedCapital;
-    return { result, position, isComposed, capitalOf };
+    return { result, position, isComposed, needsCheck: !isComposed && !stated.includes(result), capitalOf };
   });
 };

@@ -66,8 +66,17 @@ export const listDraftSentences = (writer: ResultWriter): Run[][] => {
 
 /** Each result as a sentence of its own, for the editor to add or remove. */
 export const writeEach = ({ results, write }: ResultWriter): ResultItem[] =>
-  results.map(({ key, position: { area, topic }, measure, source }) => {
+  results.map(({ key, position: { area, topic }, measure, source, needsCheck }) => {
     const runs = write([measure]);
     const factIds = runs.flatMap((run) => run.factId ?? []);
-    return { key, area, theme: themeOf(topic), name: measure.indicator, runs, factIds, source };
+    return {
+      key,
+      area,
+      theme: themeOf(topic),
+      name: measure.indicator,
+      runs,
+      factIds,
+      source,
+      ...(needsCheck && { needsCheck }),
+    };
   });

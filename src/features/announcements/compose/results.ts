@@ -36,6 +36,7 @@ export type ResultToWrite = {
   source: YearResult['source'] | null;
   /** Set into the first draft; the others wait for the editor to add them. */
   isComposed: boolean;
+  needsCheck?: boolean;
   subjectId: string | undefined;
   /** The subject that it is a part of. */
   wholeId?: string | undefined;
@@ -78,7 +79,7 @@ const ofTarget = (row: ScorecardRow, result: YearResult | undefined, position: P
   ];
 };
 
-const ofSubject = ({ result, position, isComposed, capitalOf }: OtherResult): ResultToWrite => {
+const ofSubject = ({ result, position, isComposed, needsCheck, capitalOf }: OtherResult): ResultToWrite => {
   const sector = findSector(result);
   const stated = resultMeasure(result, sector ? sectorName(sector, result) : undefined);
   // The parts of a total that was revised since were provisional too.
@@ -92,6 +93,7 @@ const ofSubject = ({ result, position, isComposed, capitalOf }: OtherResult): Re
     measure: isPart ? measure : withPrevious(measure, result),
     source: result.source,
     isComposed,
+    needsCheck,
     subjectId: result.subjectId,
     wholeId: result.whole?.subjectId,
     capitalOf,

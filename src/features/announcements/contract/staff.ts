@@ -114,6 +114,8 @@ export const ResultItem = z.object({
   runs: z.array(Run),
   factIds: z.array(Id),
   source: SourceRef.nullable(),
+  /** The sentence may be unclear, outdated or about something else; compare it with its source before adding it. */
+  needsCheck: z.boolean().optional(),
 });
 export type ResultItem = z.output<typeof ResultItem>;
 

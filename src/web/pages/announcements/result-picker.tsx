@@ -114,9 +114,12 @@ function Results({ list, origins, content, onChange, onClose }: ResultsProps) {
                   <div key={result.key} className="result">
                     <label>
                       <input type="checkbox" checked={isIn(result)} onChange={() => toggle(result)} />
-                      <span>{textOf(result.runs)}</span>
+                      <span>
+                        {textOf(result.runs)}{' '}
+                        {result.needsCheck && <span className="tag warn">{t('needsCheck')}</span>}
+                      </span>
                     </label>
-                    {!hidesQuotes &&
+                    {(!hidesQuotes || result.needsCheck) &&
                       quotesOf(result).map((quote) => (
                         <PassageQuote key={sourceAddress(quote.source)} {...quote} />
                       ))}
