@@ -12,6 +12,8 @@ export const asOwnGrowth = (rate: MeasureToWrite): MeasureToWrite =>
 export const withAmountFirst = (sentence: readonly ResultToWrite[]): ResultToWrite[] => {
   const [growth, amount, ...rest] = sentence;
   if (!growth || !amount?.isGrownAmount || rest.length > 0) return [...sentence];
+  // The "ước" before the amount would also cover a growth that is final.
+  if (amount.measure.kind === 'estimate' && growth.measure.kind !== 'estimate') return [...sentence];
   return [
     { ...amount, measure: { ...amount.measure, continues: false } },
     {
