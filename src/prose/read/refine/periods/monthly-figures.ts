@@ -1,14 +1,18 @@
-// The December release of a statistics office alternates between month and year, and often names only one of them. A
-// month's figure would then pass for the year's.
+// The release of a statistics office alternates between the month and the year so far, and often names only one of them.
+// A month's figure would then pass for the sum.
+import { parsePeriod } from '../../../../kernel/period.ts';
 import { COVERAGE } from '../../lexicon/counted-shares.ts';
 import { comparesWithPlan, type Draft, isResult, type Prose, type Step, withoutScale } from '../../site.ts';
 
 const MONTH_OR_QUARTER = /-(?:\d\d|Q\d)$/;
 /** A balance can be compared with the month before, and still be that of the year's end. */
 const FLOW = /bán lẻ|doanh thu|kim ngạch|(?:xuất|nhập) khẩu|sản xuất|IIP|vận (?:chuyển|tải)|khách/iu;
-const ON_MONTH = /^[^;(]* so (?:với )?(?:tháng trước|cùng tháng|tháng cùng kỳ)/u;
+const ON_MONTH = /^[^;(]* (?:so (?:với )?|hơn )(?:tháng trước|cùng tháng|tháng cùng kỳ)/u;
 const isOnMonth = (words: string): boolean => words.includes('tháng') && ON_MONTH.test(words);
-const THEN_YEAR = /^[,;] (?:(?:l(?:ũy|uỹ) kế|tính chung|ước) )*cả năm(?: \d{4})? (?:ước )?đạt $/u;
+const THEN_SUM =
+  /^[,;] (?:(?:l(?:ũy|uỹ) kế|cộng dồn|tính chung|ước) )*(?:cả năm|\d\d? tháng(?: đầu năm| năm)?|quý I)(?: \d{4})? (?:ước )?đạt $/u;
+const SAME_MONTH = /^(?:Cũng trong|(?:Trong c|C)ùng) tháng(?: này| đó)?, /u;
+const FIRST_MONTHS = /-(?:\d+M|H1|Q1)$/;
 const SECOND_BASE = /^So với (?:cùng kỳ|tháng 12)[^,]*, /u;
 const BREAKDOWN = /^(?:Xét theo|Theo ngành) /u;
 const IN_PASSING = /riêng|trong đó|\d(?:%| t[ỷỉ]| triệu)/iu;
@@ -19,7 +23,7 @@ const BALANCE =
 const precedesSum = (draft: Draft, next: Draft | undefined, text: string): boolean =>
   next?.inheritedName === true &&
   withoutScale(next.unit) === withoutScale(draft.unit) &&
-  THEN_YEAR.test(text.slice(draft.end, next.at));
+  THEN_SUM.test(text.slice(draft.end, next.at));
 
 /** A new paragraph with another comparison or the parts of the same figure. */
 function goesOn(draft: Draft, monthly: Draft, { text, sentences }: Prose): boolean {
@@ -34,22 +38,42 @@ function goesOn(draft: Draft, monthly: Draft, { text, sentences }: Prose): boole
   );
 }
 
+/** The last month of the year so far; undefined for another period. */
+function findLastMonth({ period = '' }: Draft, { paper }: Prose): string | undefined {
+  const months = FIRST_MONTHS.test(period) ? parsePeriod(period) : null;
+  const isReported =
+    months === null
+      ? period === String(paper.year)
+      : months.year === paper.year && months.toMonth === paper.month;
+  return isReported ? `${paper.year}-${String(paper.month).padStart(2, '0')}` : undefined;
+}
+
 export const dateMonthlyFigures: Step = (drafts, prose) => {
-  const { text, cuesOf, paper } = prose;
-  const year = String(paper.year);
+  const { text, cuesOf, sentences } = prose;
   let monthly: Draft | undefined;
   for (const [i, draft] of drafts.entries()) {
     if (!isResult(draft)) continue;
-    if (draft.period === year) {
-      const isUndated = cuesOf[draft.sentence]?.every(({ compared }) => compared);
-      if (monthly && draft.sentence - monthly.sentence <= 1 && precedesSum(draft, drafts[i + 1], text))
+    const month = findLastMonth(draft, prose);
+    if (month !== undefined) {
+      const next = drafts[i + 1];
+      // The time of a sum that follows is not that of the figure.
+      const end = next?.sentence === draft.sentence && next.period === draft.period ? draft.end : text.length;
+      const isUndated = cuesOf[draft.sentence]?.every(({ compared, start }) => compared || start >= end);
+      if (monthly && draft.sentence - monthly.sentence <= 1 && precedesSum(draft, next, text))
         draft.period = monthly.period;
       else if (isUndated && monthly && monthly === drafts[i - 1] && goesOn(draft, monthly, prose))
         draft.period = monthly.period;
       else if (isUndated && isOnMonth(text.slice(draft.at, draft.end)) && FLOW.test(draft.indicator))
-        draft.period = `${year}-${String(paper.month).padStart(2, '0')}`;
+        draft.period = month;
+      else if (
+        isUndated &&
+        monthly?.period === month &&
+        SAME_MONTH.test(text.slice(sentences[draft.sentence]?.start, draft.at))
+      )
+        draft.period = month;
     }
-    if (MONTH_OR_QUARTER.test(draft.period ?? '')) monthly = draft;
+    const isSum = month !== undefined && FIRST_MONTHS.test(draft.period ?? '');
+    if (!isSum && MONTH_OR_QUARTER.test(draft.period ?? '')) monthly = draft;
   }
 };
 

@@ -1,0 +1,43 @@
+// A report on some months states the last month beside their sum, and compares both with plans and times of their own.
+import { expect, test } from 'vitest';
+import { readFacts } from '../../src/prose/read/index.ts';
+
+const measuresIn = (period: string, month: number, passage: string) =>
+  readFacts(
+    `Ngày 28 tháng ${month} năm 2026\nBÁO CÁO\nTình hình kinh tế - xã hội ${period} năm 2026\n${passage}`,
+  ).measures;
+
+const datedIn = (...report: Parameters<typeof measuresIn>) =>
+  measuresIn(...report).map(({ period, value }) => `${period} ${value}`);
+
+test.each([
+  ['tháng 7 và 7 tháng', 7, '7 tháng', '2026-7M'],
+  ['tháng 6 và 6 tháng đầu', 6, '6 tháng', '2026-H1'],
+  ['tháng 3 và quý I', 3, 'quý I', '2026-Q1'],
+])('a figure that is compared with the month before is a month of "%s"', (title, month, months, period) => {
+  for (const change of ['tăng 4% so với tháng trước', 'hơn tháng trước 4%'])
+    expect(
+      datedIn(title, month, `Doanh thu du lịch đạt 90 tỷ đồng, ${change}; lũy kế ${months} đạt 410 tỷ đồng.`),
+    ).toEqual([`2026-0${month} 90`, `${period} 410`]);
+});
+
+test.each([
+  ['Cùng tháng, doanh thu du lịch đạt 90 tỷ đồng. Cộng dồn 7 tháng đạt 410 tỷ đồng.'],
+  ['Doanh thu du lịch đạt 90 tỷ đồng, lũy kế 7 tháng đạt 410 tỷ đồng.'],
+])('the month goes on in "%s"', (passage) =>
+  expect(
+    datedIn(
+      'tháng 7 và 7 tháng',
+      7,
+      `Tháng 7, xuất khẩu đạt 20 triệu USD; cộng dồn 7 tháng đạt 130 triệu USD.\n${passage}`,
+    ).slice(2),
+  ).toEqual(['2026-07 90', '2026-7M 410']),
+);
+
+test.each([
+  'Tính chung 7 tháng, doanh thu du lịch đạt 410 tỷ đồng, tăng 20% so với tháng trước.',
+  'Dư nợ tín dụng đạt 410 tỷ đồng, tăng 1% so với tháng trước.',
+  'Doanh thu du lịch đạt 410 tỷ đồng, tăng 9% so với cùng kỳ.',
+])('the sum keeps its months in "%s"', (passage) =>
+  expect(datedIn('tháng 7 và 7 tháng', 7, passage)).toEqual(['2026-7M 410']),
+);
