@@ -107,3 +107,14 @@ it('names the years of a plan for several', async () => {
   const { picture } = must(await world.call('nga', announcements.previewAnnouncement, { id }));
   expect(picture.targets.at(-1)?.plans[0]?.text.vi).toBe('5.000 doanh nghiệp (giai đoạn 2021 - 2025)');
 });
+
+it.each([
+  ['vượt 4% kế hoạch 6 tháng', /4% so với kế hoạch 6 tháng/],
+  ['đạt 103% kế hoạch 6 tháng và 46,6% kế hoạch năm', /103% kế hoạch 6 tháng/],
+  ['đạt 103% kịch bản', /103% kịch bản/],
+])('does not take "%s" for the plan of the year', async (words, stated) => {
+  const report = HALF_YEAR.replace('bằng 46,6% kế hoạch', words);
+  const text = plainText((await compose(await openYear(report))).content);
+  expect(text).toMatch(/815 triệu USD.*46,(?:6|57)% kế hoạch cả năm/);
+  expect(text).toMatch(stated);
+});

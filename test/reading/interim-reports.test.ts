@@ -41,3 +41,24 @@ test.each([
 ])('the sum keeps its months in "%s"', (passage) =>
   expect(datedIn('tháng 7 và 7 tháng', 7, passage)).toEqual(['2026-7M 410']),
 );
+
+const comparedIn = (...report: Parameters<typeof measuresIn>) =>
+  measuresIn(...report).flatMap(({ relations }) =>
+    relations.map(({ type, value, basis }) => [type, value, basis].filter(Boolean).join(' ')),
+  );
+
+test.each([
+  ['bằng 94% kế hoạch 6 tháng', ['pct_of_other 94 kế hoạch 6 tháng']],
+  ['vượt 3% kế hoạch 6 tháng đầu năm', ['vs_other_pct 3 kế hoạch 6 tháng đầu năm']],
+  ['tăng 3% so với kế hoạch quý II', ['vs_other_pct 3 kế hoạch quý II']],
+  ['vượt 12 tỷ đồng so với kế hoạch 6 tháng', ['vs_other_abs 12 kế hoạch 6 tháng']],
+  ['bằng 94% dự toán 6 tháng HĐND tỉnh giao', ['pct_of_other 94 dự toán 6 tháng']],
+  ['đạt 102% kịch bản', ['pct_of_other 102 kịch bản']],
+  ['đạt 102% kịch bản tăng trưởng 6 tháng', ['pct_of_other 102 kịch bản tăng trưởng 6 tháng']],
+  ['đạt 102% kế hoạch 6 tháng và 48% kế hoạch năm', ['pct_of_other 102 kế hoạch 6 tháng', 'pct_of_plan 48']],
+  ['đạt 48% kế hoạch sau 6 tháng', ['pct_of_plan 48']],
+  ['đạt 48% kế hoạch năm trong 6 tháng', ['pct_of_plan 48']],
+  ['đạt 48% kịch bản cả năm', ['pct_of_plan 48 kịch bản']],
+])('only the plan of the year is the plan in "%s"', (words, expected) =>
+  expect(comparedIn('6 tháng đầu', 6, `Doanh thu du lịch đạt 410 tỷ đồng, ${words}.`)).toEqual(expected),
+);

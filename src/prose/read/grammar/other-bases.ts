@@ -12,6 +12,8 @@ const ON_OTHER: Partial<Record<RelationType, RelationType>> = {
   vs_plan_abs: 'vs_other_abs',
   pct_of_prior: 'pct_of_other',
   pct_of_plan: 'pct_of_other',
+  pct_of_central_estimate: 'pct_of_other',
+  pct_of_local_estimate: 'pct_of_other',
 };
 
 export function onOther(relation: Relation, basis: string): Relation {
@@ -31,3 +33,12 @@ export function onPlanOfTerm(relation: Relation, words: string, year: number): R
   const [years, end] = OF_YEARS.exec(words) ?? [];
   return years === undefined || Number(end) <= year ? null : onOther(relation, years);
 }
+
+/** The months follow the plan directly: in "48% kế hoạch sau 6 tháng" they date the result. */
+const OF_MONTHS =
+  /^(?:(?:kế hoạch|kh|dự toán|chỉ tiêu|mục tiêu|kịch bản|tăng trưởng|vốn|thu|chi|giao|đề ra|của|cho) )+(?:(?:[2-9]|1[01]|0[2-9]|sáu|chín) tháng(?: đầu năm| cuối năm)?|nửa đầu năm|quý(?: (?:IV|I{1,3}|[1-4])\b|$)|tháng(?: \d\d?\b|$))/iu;
+const SCENARIO = /^kịch bản(?!.* năm)/iu;
+
+/** The words for a plan of some months. A growth scenario has a figure for each quarter, so it is that of the result's `period`. */
+export const findPlanOfMonths = (words: string, period = ''): string | undefined =>
+  (OF_MONTHS.exec(words) ?? (period.includes('-') ? SCENARIO.exec(words) : null))?.[0];

@@ -3,7 +3,7 @@
 
 import type { Relation } from '../../../facts.ts';
 import { type Base, isPlanBase, quoteBase, shareOf } from '../../grammar/comparison.ts';
-import { onOther, onPlanOfTerm } from '../../grammar/other-bases.ts';
+import { findPlanOfMonths, onOther, onPlanOfTerm } from '../../grammar/other-bases.ts';
 import { hedged, negated } from '../../measures/classify.ts';
 import { copyRelation, type Draft, type DraftRelation, isResult, type Prose } from '../../site.ts';
 
@@ -11,6 +11,8 @@ function onPlan(relation: Relation, base: Base, draft: Draft, text: string): Rel
   if (base.text === 'kế hoạch' && base.time === undefined) return relation;
   const words = quoteBase(base, text);
   if (relation.unit === 'lần') return { ...relation, basis: base.name ?? words };
+  const ofMonths = isResult(draft) ? findPlanOfMonths(words, draft.period) : undefined;
+  if (ofMonths !== undefined) return onOther(relation, ofMonths);
   if (!/^(?:pct_of_plan|vs_plan_)/.test(relation.type)) return relation;
   // "cao hơn dự toán năm 2025" for a figure of 2026
   if (
