@@ -62,3 +62,28 @@ test.each([
 ])('only the plan of the year is the plan in "%s"', (words, expected) =>
   expect(comparedIn('6 tháng đầu', 6, `Doanh thu du lịch đạt 410 tỷ đồng, ${words}.`)).toEqual(expected),
 );
+
+test.each([
+  ['Doanh thu du lịch quý III đạt 410 tỷ đồng, hơn quý II 11% và hơn cùng kỳ 6%.', '11', '6'],
+  ['Doanh thu du lịch quý III đạt 410 tỷ đồng, kém quý II 11% và hơn cùng kỳ 6%.', '-11', '6'],
+  ['Doanh thu du lịch tháng 9 đạt 410 tỷ đồng, hơn tháng 8 là 11% và hơn cùng kỳ 6%.', '11', '6'],
+  ['Chỉ số sản xuất công nghiệp tháng 9 cao hơn tháng 8 là 11% và cao hơn cùng kỳ 12%.', '11', '12'],
+  ['Chỉ số sản xuất công nghiệp quý III tăng 11% so với quý II, thấp hơn cùng kỳ 12%.', '11', '-12'],
+])('reads a growth on the period before and one on last year in "%s"', (passage, before, lastYear) =>
+  expect(comparedIn('quý III', 9, passage)).toEqual([`prior_period_pct ${before}`, `yoy_pct ${lastYear}`]),
+);
+
+test.each([
+  ['tăng 11%, cao hơn cùng kỳ 9%', 'yoy_pct 11'],
+  ['tăng 11% so với quý II, cao hơn mức tăng 9% của cùng kỳ', 'prior_period_pct 11'],
+])('keeps the growth of last year in "%s"', (words, growth) =>
+  expect(comparedIn('quý III', 9, `Chỉ số sản xuất công nghiệp quý III ${words}.`)).toEqual([
+    growth,
+    'prior_value 9',
+  ]),
+);
+
+test('a figure that is compared with the quarter before is that of the last quarter', () =>
+  expect(datedIn('9 tháng', 9, 'Doanh thu du lịch đạt 410 tỷ đồng, tăng 11% so với quý trước.')).toEqual([
+    '2026-Q3 410',
+  ]));

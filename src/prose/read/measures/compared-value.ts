@@ -53,6 +53,13 @@ const isExcess = ({ text, items, at, figure }: Site, open: Draft): boolean =>
   Number(figure.value) < LEAST_OF_RESULT * Number(open.value) &&
   EXCEEDS_BY.test(text.slice(open.end, startOf(items, at)));
 
+/** "cao hơn tháng 9 là 14% và cao hơn cùng kỳ [15%]": a growth on the month before is followed by that on last year. */
+const isSecondGrowth = ({ region }: Site, { growth, relations }: Draft): boolean =>
+  growth &&
+  region.against?.kind === 'prior' &&
+  relations.length === 1 &&
+  relations[0]?.type === 'prior_period_pct';
+
 const GROWS = new Set(['rise', 'fall', 'grow']);
 
 /** "thấp hơn nhiều mức tăng 3,9% của quý I/2025": the nearer verb belongs to what is compared with. */
@@ -162,7 +169,8 @@ function baseTold(site: Site, role: Role, open: Draft): Base | null {
       (!hasOwnSubject(site, open, region.against) &&
         isOfSize(site, open) &&
         !isOnWrongSide(site, open) &&
-        !isExcess(site, open)))
+        !isExcess(site, open) &&
+        !isSecondGrowth(site, open)))
   )
     return region.against;
   // "tăng 5,3% so với kế hoạch tăng [7%]"

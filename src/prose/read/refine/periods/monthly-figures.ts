@@ -9,6 +9,7 @@ const MONTH_OR_QUARTER = /-(?:\d\d|Q\d)$/;
 const FLOW = /bán lẻ|doanh thu|kim ngạch|(?:xuất|nhập) khẩu|sản xuất|IIP|vận (?:chuyển|tải)|khách/iu;
 const ON_MONTH = /^[^;(]* (?:so (?:với )?|hơn )(?:tháng trước|cùng tháng|tháng cùng kỳ)/u;
 const isOnMonth = (words: string): boolean => words.includes('tháng') && ON_MONTH.test(words);
+const ON_QUARTER = /(?:so (?:với )?|hơn )quý (?:trước|I)/u;
 const THEN_SUM =
   /^[,;] (?:(?:l(?:ũy|uỹ) kế|cộng dồn|tính chung|ước) )*(?:cả năm|\d\d? tháng(?: đầu năm| năm)?|quý I)(?: \d{4})? (?:ước )?đạt $/u;
 const SAME_MONTH = /^(?:Cũng trong|(?:Trong c|C)ùng) tháng(?: này| đó)?, /u;
@@ -48,6 +49,13 @@ function findLastMonth({ period = '' }: Draft, { paper }: Prose): string | undef
   return isReported ? `${paper.year}-${String(paper.month).padStart(2, '0')}` : undefined;
 }
 
+/** Six or nine months have no growth on the quarter before. */
+const isOfLastQuarter = (draft: Draft, { text }: Prose): boolean =>
+  /-(?:H1|9M)$/.test(draft.period ?? '') &&
+  draft.relations.some(({ type }) => type === 'prior_period_pct') &&
+  ON_QUARTER.test(text.slice(draft.start, draft.end)) &&
+  FLOW.test(draft.indicator);
+
 export const dateMonthlyFigures: Step = (drafts, prose) => {
   const { text, cuesOf, sentences } = prose;
   let monthly: Draft | undefined;
@@ -65,6 +73,8 @@ export const dateMonthlyFigures: Step = (drafts, prose) => {
         draft.period = monthly.period;
       else if (isUndated && isOnMonth(text.slice(draft.at, draft.end)) && FLOW.test(draft.indicator))
         draft.period = month;
+      else if (isUndated && isOfLastQuarter(draft, prose))
+        draft.period = `${prose.paper.year}-Q${prose.paper.month / 3}`;
       else if (
         isUndated &&
         monthly?.period === month &&

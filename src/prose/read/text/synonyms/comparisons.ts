@@ -6,6 +6,9 @@ const PLANNED_RANGE = /^ [\d,]+%? ?- ?[\d,]+% (?:mà |do )[^,;.]{3,30} (?:(?:đ�
 
 const AFTER_SHARE = /(?:bằng|đạt|tương đương) [\d,]+% $/u;
 
+/** "hơn [quý I 12,5%]". */
+const PERIOD_AND_CHANGE = /^ (?:quý (?:[iv]+|\d)|tháng \d\d?)(?: là| tới| đến)? [\d,]+%/u;
+
 export const COMPARISONS: Synonym[] = [
   {
     usual: 'cả năm',
@@ -70,6 +73,8 @@ export const COMPARISONS: Synonym[] = [
   },
   { usual: 'bằng', others: 'vừa đủ', before: /, $/, after: /^ 100%/ },
   { usual: 'cao hơn mức', others: '(nhỉnh|trội) hơn mức', before: AFTER_FIGURE, after: /^ \d/ },
+  { usual: 'cao hơn', others: 'hơn', before: AFTER_FIGURE, after: PERIOD_AND_CHANGE },
+  { usual: 'thấp hơn', others: 'kém', before: AFTER_FIGURE, after: PERIOD_AND_CHANGE },
   { usual: 'thấp hơn mức', others: 'kém( hơn|) mức', before: AFTER_FIGURE, after: /^ \d/ },
   {
     usual: 'kế hoạch',
