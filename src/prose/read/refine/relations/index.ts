@@ -13,6 +13,7 @@ import { nameBases } from './bases.ts';
 import { returnComparisonsToParts } from './bracketed-parts.ts';
 import { findBracketedPlans } from './bracketed-plans.ts';
 import { markCumulative } from './cumulative.ts';
+import { estimateParts } from './estimated-parts.ts';
 import { readExcessOfRates } from './exceeded-rates.ts';
 import { signContributions } from './growth-parts.ts';
 import { inferBases } from './implied-bases.ts';
@@ -60,4 +61,5 @@ export const RELATION_STEPS: readonly Step[] = [
   nameTotalsBesideAdditions,
   markCumulative,
   addInnerShares,
+  estimateParts,
 ];
