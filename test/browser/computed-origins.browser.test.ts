@@ -1,6 +1,8 @@
 // The origin of a result that was summed from quarterly reports.
-import { afterAll, beforeAll, it } from 'vitest';
-import { expectUsable, press } from './actions.ts';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { contract } from '../../src/features/announcements/contract.ts';
+import { filled } from '../harness/article.ts';
+import { call, confirm, expectUsable, press } from './actions.ts';
 import { startApp, type TestApp, WIDE } from './app.ts';
 import { foundBody } from './empty-body.ts';
 
@@ -45,6 +47,24 @@ it('shows each quarter of a sum with its passage', async () => {
     const origin = page.getByRole('complementary', { name: /^Nguồn của số/ });
     await origin.getByText('Quý IV/2023: 1.540 tỷ đồng (số ước)').waitFor();
     await origin.locator('mark', { hasText: '1.510 tỷ đồng' }).waitFor();
+    await expectUsable(page);
+
+    const id = new URL(page.url()).pathname.split('/').at(-1) ?? '';
+    await page.goto('/app/announcements');
+    await call(page, contract.saveAnnouncement, filled(await call(page, contract.getAnnouncement, { id })));
+    await page.goto(`/app/announcements/${id}`);
+    await press(page, 'Công bố');
+    const dialog = page.getByRole('dialog');
+    const open = dialog.getByRole('button', { name: /^Ghi là công khai/ });
+    await expect.poll(() => open.count()).toBe(4);
+    await expectUsable(page);
+    await open.first().click();
+    await expect.poll(() => open.count()).toBe(3);
+    await dialog.getByRole('checkbox').check();
+    await confirm(page, 'Công bố');
+    await page.goto('/cong-khai/an-binh');
+    await page.goto((await page.getByRole('link', { name: '6.100 tỷ đồng' }).getAttribute('href')) ?? '');
+    await page.getByText(/^Quý I\/2023: 1\.5\d0 tỷ đồng/).waitFor();
     await expectUsable(page);
   });
 });

@@ -1,5 +1,6 @@
 // Publishing opens the table of targets and computed numbers too, so their restricted sources are named before.
 import { expect, it } from 'vitest';
+import { filled } from '../../../test/harness/article.ts';
 import { openSharedApp } from '../../../test/harness/index.ts';
 import { acceptAll, adoptTargets, must } from '../../../test/harness/read-documents.ts';
 import type { World } from '../../../test/harness/world.ts';
@@ -93,4 +94,42 @@ it('neither states nor offers what was restricted after the figures were frozen'
   expect(await offered()).toEqual(['3.100', '2.777', '2,67']);
   for (const id of [before, poverty]) await restrict(world, id);
   expect(await offered()).toEqual(['3.100']);
+});
+
+it('tells the public the quarters of a sum, with the value only of a public document', async () => {
+  const world = await openYear();
+  const ids = [];
+  for (const [at, quarter] of ['I', 'II', 'III', 'IV'].entries())
+    ids.push(await save(world, `quý ${quarter} năm 2024`, exportsOf(`41${at}`)));
+  const [opened = '', , , hidden = ''] = ids;
+  await restrict(world, hidden);
+  const draft = await compose(world);
+  const { id } = draft;
+  const listNamed = async () =>
+    must(await world.call('nga', contract.listAnnouncementSources, { id })).internalParts.flatMap(
+      ({ documentId }) => documentId ?? [],
+    );
+  expect(await listNamed()).toContain(opened);
+  must(await world.call('nga', documents.setDocumentPublic, { id: opened, isPublic: true }));
+  expect(await listNamed()).not.toContain(opened);
+  const { revision } = must(await world.call('nga', contract.saveAnnouncement, filled(draft)));
+  must(
+    await world.call('nga', contract.publishAnnouncement, {
+      id,
+      expectedRevision: revision,
+      confirmsInternal: true,
+    }),
+  );
+
+  const { picture } = must(await world.call('nobody', contract.getPublicTargets, { body: world.slug }));
+  const factId = picture?.targets[0]?.result?.factId ?? '';
+  const { inputs = [] } = must(
+    await world.call('nobody', contract.getPublicFact, { body: world.slug, factId }),
+  );
+  expect(inputs.map(({ label, source }) => [label.vi, Boolean(source?.title)])).toEqual([
+    ['Quý I/2024: 410 triệu USD', true],
+    ['Quý II/2024', false],
+    ['Quý III/2024', false],
+    ['Quý IV/2024', false],
+  ]);
 });

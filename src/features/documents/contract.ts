@@ -182,6 +182,14 @@ export const contract = {
     input: DocumentFields.extend({ id: Id, expectedRevision: z.number().int() }),
     output: Document,
   }),
+  setDocumentPublic: endpoint({
+    method: 'POST',
+    path: '/api/documents/:id/public',
+    permission: 'documents.write',
+    summary: 'Make an internal document public, so that published numbers name it, or take that back',
+    input: One.extend({ isPublic: z.boolean() }),
+    output: z.object({}),
+  }),
   deleteDocument: endpoint({
     method: 'DELETE',
     path: '/api/documents/:id',

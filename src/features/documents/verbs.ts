@@ -15,6 +15,7 @@ import {
 } from './verbs/files.ts';
 import { getDocumentText } from './verbs/get-document-text.ts';
 import { addRelation, getFamily, removeRelation } from './verbs/relations.ts';
+import { setDocumentPublic } from './verbs/set-document-public.ts';
 import { suggestNumber } from './verbs/suggest-number.ts';
 import { createTerm, listTerms, updateTerm } from './verbs/terms.ts';
 
@@ -24,6 +25,7 @@ export const verbs: VerbsOf<typeof contract> = {
   getDocument,
   createDocument,
   updateDocument,
+  setDocumentPublic,
   deleteDocument,
   addDocumentFile,
   downloadDocumentFile,

@@ -10,9 +10,11 @@ import { WORDS } from './words.ts';
 
 type Line = [label: string, value: Html | string | null | false];
 
+const sourceText = (source: PublicFact['source'], lang: Lang): string | null =>
+  source && ([source.number, source.title].filter(Boolean).join(', ') || WORDS[lang].internalDocument);
+
 const linesOf = (fact: PublicFact, lang: Lang): Line[] => {
   const t = WORDS[lang];
-  const source = fact.source && [fact.source.number, fact.source.title].filter(Boolean).join(', ');
   const kind =
     fact.kind === 'actual' && fact.vintage
       ? t[`vintage_${fact.vintage}`]
@@ -28,7 +30,7 @@ const linesOf = (fact: PublicFact, lang: Lang): Line[] => {
             html`${i > 0 && ' · '}${plan.text[lang]}${fact.plans.length > 1 && html` <span class="what">${plan.label ?? BASELINE_WORDS[plan.name][lang]}</span>`}`,
         )}`,
     ],
-    [t.source, fact.source ? source || t.internalDocument : null],
+    [t.source, sourceText(fact.source, lang)],
     [t.author, fact.author],
     [t.reportedOn, fact.reportedAt && formatDay(fact.reportedAt, lang)],
     [t.figureVersion, fact.version === null ? null : String(fact.version)],
@@ -68,6 +70,14 @@ export const factPage = (page: Page, fact: PublicFact): string => {
         `${fact.indicator.code} · ${(lang === 'en' && fact.indicator.nameEn) || fact.indicator.nameVi}`,
     ],
     [t.place, fact.orgUnit],
+    [
+      fact.part === 'change' && fact.source ? t.comparedWith : t.computedFrom,
+      fact.inputs !== undefined &&
+        html`${fact.inputs.map(
+          ({ label, source }) =>
+            html`<div>${label[lang]}${source && html` <span class="what">${sourceText(source, lang)}</span>`}</div>`,
+        )}`,
+    ],
     [t.explanation, fact.explanation?.[lang] ?? null],
     [
       t.targets,

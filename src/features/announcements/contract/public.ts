@@ -120,6 +120,8 @@ export const PublicAnnouncement = z.object({
 });
 export type PublicAnnouncement = z.output<typeof PublicAnnouncement>;
 
+const PublicSource = z.object({ number: z.string().nullable(), title: z.string().nullable() });
+
 export const PublicFact = z.object({
   id: Id,
   body: PublicBody,
@@ -141,7 +143,9 @@ export const PublicFact = z.object({
   reportedAt: Instant.nullable(),
   /** The agency that answers for the figure; no person is named. */
   author: z.string().nullable(),
-  source: z.object({ number: z.string().nullable(), title: z.string().nullable() }).nullable(),
+  source: PublicSource.nullable(),
+  /** The figures from which it was computed, besides its own result. A label has the value only of a public document. */
+  inputs: z.array(z.object({ label: WordsSchema, source: PublicSource.nullable() })).optional(),
   plans: z.array(z.object({ name: z.enum(BASELINE_NAMES), label: z.string().nullable(), text: WordsSchema })),
   explanation: WordsSchema.nullable(),
   /** The targets that a count counts. */

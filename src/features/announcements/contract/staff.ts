@@ -164,6 +164,8 @@ export const InternalPart = z.object({
   isRestricted: z.boolean(),
   /** How many figures or sentences. */
   count: z.number().int().nullable(),
+  /** Of figures. */
+  documentId: Id.optional(),
 });
 export type InternalPart = z.output<typeof InternalPart>;
 

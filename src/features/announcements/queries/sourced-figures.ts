@@ -46,6 +46,6 @@ export const listSourcedFigures = async (
   return documents.flatMap(({ id, symbol, title, confidentiality }): InternalPart[] => {
     const isRestricted = confidentiality === 'restricted';
     const count = (isRestricted ? ofAll : ofText).get(id)?.length;
-    return count ? [{ kind: 'figures', text: symbol ?? title, isRestricted, count }] : [];
+    return count ? [{ kind: 'figures', text: symbol ?? title, isRestricted, count, documentId: id }] : [];
   });
 };

@@ -13,6 +13,7 @@ import type { contract, PublicFact } from '../contract.ts';
 import { findCorrection } from '../queries/corrections.ts';
 import { isShown, listPlacesOfFact } from '../queries/published.ts';
 import { isOpenFact, publicFields, publicSource } from './public-facts.ts';
+import { listPublicInputs } from './public-inputs.ts';
 
 /** Numbers computed from plan and result refer to both; a count has neither. */
 const rowOf = (rows: readonly ScorecardRow[], fact: Fact): ScorecardRow | null =>
@@ -31,13 +32,16 @@ export const getPublicFact: Verb<typeof contract.getPublicFact> = async (ctx, { 
     throw notFound({ vi: 'số liệu công bố này', en: 'published number' });
   const { fact } = found;
   const head = await getSnapshotHead(ctx.db, found.snapshotId);
-  const { rows } = await getSnapshotContent(ctx, found.snapshotId);
+  const snapshot = await getSnapshotContent(ctx, found.snapshotId);
+  const { rows } = snapshot;
+  const inputs = await listPublicInputs(ctx, snapshot, fact);
   const row = rowOf(rows, fact);
   return {
     body: { slug: ctx.body.slug, name: ctx.body.name },
     ...publicFields(fact),
     author: row?.ownerUnit?.name ?? null,
     source: await publicSource(ctx, fact.source),
+    ...(inputs.length > 0 && { inputs }),
     plans: (row?.baselines ?? []).flatMap((baseline) => {
       const text = row && planCell(row, baseline);
       return text ? [{ name: baseline.name, label: baseline.label, text }] : [];

@@ -132,6 +132,10 @@ export const words = defineWords('announcements', {
       'Tên mục và các kết luận của mục sẽ được phép nêu trong văn bản công khai, kể cả những thông báo sau này:',
     makePublicAdd: 'Công khai và thêm vào bài',
     internalParts: '{{count}} phần của bài lấy từ nguồn nội bộ',
+    openDocument: 'Ghi là công khai',
+    openDocumentWhy:
+      'Người đọc chỉ thấy số, ký hiệu của văn bản nội bộ. Với bài báo hay văn bản đã công khai, họ thấy cả tên và các số khác của nó.',
+    documentOpened: 'Đã ghi “{{name}}” là công khai',
     confirmInternal: 'Tôi đã đọc danh sách này và đồng ý công bố',
     from_agenda_item: 'Mục chương trình:',
     from_conclusion: 'Kết luận, biểu quyết:',
@@ -333,6 +337,10 @@ export const words = defineWords('announcements', {
     makePublicAdd: 'Make public and add to the text',
     internalParts: '{{count}} parts of the text come from internal sources',
     internalParts_one: '{{count}} part of the text comes from an internal source',
+    openDocument: 'Mark as public',
+    openDocumentWhy:
+      'Readers see only the number of an internal document. Of an article or another public one, they also see its title and its other figures.',
+    documentOpened: '“{{name}}” is now public',
     confirmInternal: 'I have read this list and agree to publish it',
     from_agenda_item: 'Agenda item:',
     from_conclusion: 'Conclusion or vote:',
