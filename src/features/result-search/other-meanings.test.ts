@@ -82,9 +82,9 @@ it('asks whether the communes of December are those of the year, and saves them 
   );
   const getResult = async () =>
     must(await world.call('nga', assessments.getOverview, { year })).rows[0]?.result;
-  expect((await getResult())?.period).not.toBe('2024');
+  expect((await getResult())?.madeOf).toMatchObject({ of: 12, there: 1 });
   expect(asked).toMatchObject([{ current: null, candidate: { value: '3' } }]);
   const { indicatorId, candidate } = asked[0]!;
   must(await world.call('nga', contract.chooseResult, { year, indicatorId, ...candidate, value: '3' }));
-  expect(await getResult()).toMatchObject({ value: '3', period: '2024' });
+  expect(await getResult()).toMatchObject({ value: '3', period: '2024', madeOf: null });
 });

@@ -1,5 +1,6 @@
 // A target as the search needs it.
 import type { DecimalString } from '../../../kernel/decimal.ts';
+import { isPartial } from '../../../kernel/figures.ts';
 import { REVISION_NOTE } from '../../../kernel/hedges.ts';
 import { isYesNo } from '../../../kernel/yes-no.ts';
 import type { ScorecardRow } from '../../assessments/index.ts';
@@ -48,7 +49,10 @@ export const toTarget = (row: ScorecardRow, year: number, isAddition: boolean): 
     isAddition,
     isCeiling: row.operator === 'lte' || row.operator === 'reduce_to' || indicator.direction === 'down',
     planDocumentIds: baselines.flatMap(({ source }) => source?.documentId ?? []),
-    result: result?.value && result.period === period ? { ...result, value: result.value } : null,
+    result:
+      result?.value && result.period === period && !isPartial(result)
+        ? { ...result, value: result.value }
+        : null,
   };
 };
 
