@@ -3,7 +3,11 @@ import { expect, it } from 'vitest';
 import { contract as announcements } from '../../src/features/announcements/contract.ts';
 import { listTodos, plainText } from '../../src/features/announcements/rules.ts';
 import { contract as assessments } from '../../src/features/assessments/contract.ts';
+import { contract as decisions } from '../../src/features/decisions/contract.ts';
 import { contract as indicators } from '../../src/features/indicators/contract.ts';
+import { contract as reports } from '../../src/features/reports/contract.ts';
+import { readPaper } from '../../src/formats/read/index.ts';
+import { filled } from '../harness/article.ts';
 import { openSharedApp } from '../harness/index.ts';
 import { acceptAll, adoptTargets, must } from '../harness/read-documents.ts';
 import type { World } from '../harness/world.ts';
@@ -117,4 +121,27 @@ it.each([
   const text = plainText((await compose(await openYear(report))).content);
   expect(text).toMatch(/815 triệu USD.*46,(?:6|57)% kế hoạch cả năm/);
   expect(text).toMatch(stated);
+});
+
+it('writes the yearly report from the year, and one of six months without ratings', async () => {
+  const world = await openYear(HALF_YEAR);
+  const { snapshot } = await compose(world);
+  const textOf = async (snapshotId: string) => {
+    const { raw } = await world.call('nga', reports.downloadReport, { snapshotId, lang: 'vi' });
+    return (await readPaper(new Uint8Array(raw), 'bao-cao.docx')).text;
+  };
+  const { snapshotId } = must(await world.call('nga', reports.draftReport, { year: 2024 }));
+  expect(await textOf(snapshotId)).toContain('1.760 triệu USD');
+  const ofHalf = await textOf(snapshot.id);
+  expect(ofHalf).toContain('815 triệu USD');
+  expect(ofHalf).not.toMatch(/chưa có số liệu|chưa đạt/iu);
+});
+
+it('shows the leader no count of targets met', async () => {
+  const world = await openYear(HALF_YEAR);
+  const { id } = must(await world.call('nga', announcements.saveAnnouncement, filled(await compose(world))));
+  must(await world.call('nga', decisions.submitForApproval, { kind: 'announcement', recordId: id }));
+  expect(must(await world.call('long', decisions.listDecisions, {})).decisions).toMatchObject([
+    { bands: [] },
+  ]);
 });

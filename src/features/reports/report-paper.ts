@@ -11,7 +11,12 @@ import {
   writeReport,
 } from '../../prose/write/index.ts';
 import { countsToWrite, type Official, resultToWrite } from '../announcements/index.ts';
-import { measuredRows, type ScorecardRow, type SnapshotContent } from '../assessments/index.ts';
+import {
+  measuredRows,
+  type ScorecardRow,
+  type SnapshotContent,
+  showsProgress,
+} from '../assessments/index.ts';
 import { type LiveRuns, liveRuns, MARK } from './live-runs.ts';
 import { targetTable } from './target-table.ts';
 
@@ -32,6 +37,7 @@ const measuresOf = (row: ScorecardRow): AreaToWrite['measures'] => {
   };
   return measured.flatMap((one) => {
     const measure = resultToWrite(one);
+    if (measure && row.planPeriod) return measure;
     return measure ? { ...measure, ...(one === deciding ? rating : { met: true }) } : [];
   });
 };
@@ -50,7 +56,7 @@ export const writtenReport = (snapshot: SnapshotContent, lang: Lang): WrittenRep
       resolution:
         snapshot.resolution?.title ??
         (lang === 'vi' ? `Nghị quyết ${period}` : `the resolution of ${period}`),
-      counts: countsToWrite(snapshot),
+      counts: showsProgress(snapshot) ? null : countsToWrite(snapshot),
       areas: areasOf(snapshot.rows, lang),
     },
     { lang },

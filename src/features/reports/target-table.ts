@@ -49,7 +49,7 @@ const cellsOf = (row: ScorecardRow, live: LiveRuns, lang: Lang): (string | Run[]
     share ? live.number(factText(share)[lang], share) : NOTHING,
     row.declared === null && result && isPartial(result)
       ? row.rating.explanation[lang]
-      : live.number(BAND_WORDS[row.band][lang], live.find(row.targetId, 'band')),
+      : live.number(row.planPeriod ? '–' : BAND_WORDS[row.band][lang], live.find(row.targetId, 'band')),
     row.ownerUnit?.name ?? '–',
   ];
 };

@@ -24,7 +24,8 @@ export type ReportToWrite = {
   period: string;
   /** "Nghị quyết Tỉnh ủy năm 2021": what is reported on. */
   resolution: string;
-  counts: CountsToWrite;
+  /** Null during the year, when no target is rated or missed. */
+  counts: CountsToWrite | null;
   areas: readonly AreaToWrite[];
   next?: TargetsSetToWrite & { groups?: readonly TaskGroupToWrite[]; measures?: readonly RatedMeasure[] };
 };
@@ -75,6 +76,19 @@ const areaSection = (area: AreaToWrite, at: number, period: string, lang: Lang):
   };
 };
 
+const shortfallSection = (short: readonly RatedMeasure[], lang: Lang): ReportSection => {
+  const say = WORDS[lang];
+  const list: Block = { kind: 'list', ordered: false, items: short.map((one) => shortfallRuns(one, lang)) };
+  return {
+    level: 1,
+    heading: `II. ${say.shortfalls}`,
+    blocks: [
+      ...(short.length > 0 ? [list] : paragraph(asSentence([plain(say.none)]))),
+      { kind: 'judgement', prompt: say.judgeWhy },
+    ],
+  };
+};
+
 const nextSection = (next: NonNullable<ReportToWrite['next']>, lang: Lang): ReportSection => {
   const items = (next.groups ?? []).map(({ no, text }) => [plain(`(${no}) ${text}`)]);
   const targets = writeParagraph(null, next.measures ?? [], { lang });
@@ -93,14 +107,14 @@ export const writeReport = (input: ReportToWrite, options: { lang?: Lang } = {})
   const lang = options.lang ?? 'vi';
   const say = WORDS[lang];
   const all = input.areas.flatMap((area) => area.measures);
-  const short = all.filter(fellShort);
   const subject = say.results(input.resolution);
+  const { counts } = input;
   const results: ReportSection[] = [
     {
       level: 2,
       heading: say.overall,
       blocks: [
-        ...paragraph(writeSummary({ subject, counts: input.counts, measures: all }, { lang }).runs),
+        ...paragraph(counts ? writeSummary({ subject, counts, measures: all }, { lang }).runs : []),
         { kind: 'judgement', prompt: say.judgeAll },
       ],
     },
@@ -110,22 +124,7 @@ export const writeReport = (input: ReportToWrite, options: { lang?: Lang } = {})
   const sections: ReportSection[] = [
     { level: 1, heading: `I. ${subject}`, blocks: [] },
     ...results.map((section, at) => ({ ...section, heading: `${at + 1}. ${section.heading}` })),
-    {
-      level: 1,
-      heading: `II. ${say.shortfalls}`,
-      blocks: [
-        ...(short.length > 0
-          ? [
-              {
-                kind: 'list',
-                ordered: false,
-                items: short.map((m) => shortfallRuns(m, lang)),
-              } satisfies Block,
-            ]
-          : paragraph(asSentence([plain(say.none)]))),
-        { kind: 'judgement', prompt: say.judgeWhy },
-      ],
-    },
+    ...(counts ? [shortfallSection(all.filter(fellShort), lang)] : []),
     ...(input.next ? [nextSection(input.next, lang)] : []),
   ];
   const period = periodName(getPeriod(input.period), lang);

@@ -74,12 +74,11 @@ const readAnnouncementText = async (ctx: Context, id: string): Promise<RecordTex
 export const readText = (ctx: Context, { kind, id }: ApprovedRecord): Promise<RecordText> =>
   kind === 'resolution' ? readResolutionText(ctx, id) : readAnnouncementText(ctx, id);
 
-export const listBands = async (ctx: Context, snapshotId: string | null): Promise<TextDecision['bands']> =>
-  snapshotId === null
-    ? []
-    : (await loadPicture(ctx, snapshotId)).counts.flatMap(({ band, count }) =>
-        count > 0 ? [{ band, count }] : [],
-      );
+export const listBands = async (ctx: Context, snapshotId: string | null): Promise<TextDecision['bands']> => {
+  const picture = snapshotId === null ? null : await loadPicture(ctx, snapshotId);
+  if (!picture || picture.isProgress) return [];
+  return picture.counts.flatMap(({ band, count }) => (count > 0 ? [{ band, count }] : []));
+};
 
 const WORDS_PER_MINUTE = 220;
 export const readingMinutesOf = (lines: readonly string[]): number =>

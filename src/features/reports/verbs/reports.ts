@@ -25,7 +25,9 @@ export const draftReport: Verb<typeof contract.draftReport> = async (ctx, { year
       en: `There is no resolution of ${year} to report on`,
     });
   const isCurrent =
-    snapshot?.targetCount === total && (await listChangedFacts(ctx, snapshot.id)).length === 0;
+    snapshot?.period === String(year) &&
+    snapshot.targetCount === total &&
+    (await listChangedFacts(ctx, snapshot.id)).length === 0;
   if (isCurrent) return { snapshotId: snapshot.id };
   const reason = `Số liệu của báo cáo năm ${year}`;
   const taken = await takeSnapshot(ctx, { period: String(year), resolutionId: resolution.id, reason });
