@@ -137,3 +137,17 @@ describe('a longer period', () => {
     );
   });
 });
+
+it.each([
+  ['estimate', '6000'],
+  ['actual', '5700'],
+] as const)('sums four results of quarters and an %s of nine months to %s', (kind, sum) => {
+  const quarters = [1, 2, 3, 4].map(
+    (quarter) => [`2021-Q${quarter}`, { value: '1500', kind: 'actual' }] as const,
+  );
+  const all = new Map<string, { value: string; kind: 'estimate' | 'actual' }>([
+    ...quarters,
+    ['2021-9M', { value: '4200', kind }],
+  ]);
+  expect(deriveFrom('2021', 'sum', all)?.value).toBe(sum);
+});

@@ -1,7 +1,7 @@
 // Computes a year (or half-year, nine months, quarter) from its shorter periods, where it was not reported itself.
 
 import { Decimal, type DecimalString, toDecimalString } from '../../../kernel/decimal.ts';
-import type { FigureHow, MadeOf } from '../../../kernel/figures.ts';
+import type { FigureHow, Kind, MadeOf } from '../../../kernel/figures.ts';
 import { mustGet } from '../../../kernel/must-get.ts';
 import { firstMonths, getPeriod, type Period, type PeriodKind, parsePeriod } from '../../../kernel/period.ts';
 import { type Adding, ratioOf } from './totals.ts';
@@ -13,6 +13,7 @@ type Part = {
   numerator?: DecimalString | null;
   denominator?: DecimalString | null;
   how?: FigureHow;
+  kind?: Kind | null;
   unitCount?: number;
 };
 type Derived = {
@@ -109,6 +110,21 @@ const chooseLongest = (
   return { periods: parts.map((part) => part.code), madeOf: { from, of, there: of } };
 };
 
+/** An estimate of nine months does not replace the results of their quarters. */
+const chooseToSum = (
+  code: string,
+  figures: ReadonlyMap<string, Part>,
+  isRate: boolean,
+): Chosen | undefined => {
+  const within = periodsWithin(code).flatMap((period) =>
+    figures.has(period) ? [[period, mustGet(figures, period)] as const] : [],
+  );
+  const results = new Map(within.filter(([, { kind }]) => kind !== 'estimate'));
+  const isReplaced = (period: string) =>
+    !results.has(period) && chooseLongest(period, results, isRate) !== undefined;
+  return chooseLongest(code, new Map(within.filter(([period]) => !isReplaced(period))), isRate);
+};
+
 /**
  * Null: no time aggregation, no figures, or a rate
  * whose denominators add up to zero. Rates cannot be added up: with the aggregation "sum" they are computed from
@@ -124,7 +140,7 @@ export const deriveFrom = (
   if (way === 'cumulative') return soFarIn(code, figures);
   if (way === 'last') return latestIn(code, figures);
   const isRate = adding.unitAggregation === 'ratio' || adding.unitAggregation === 'weighted_mean';
-  const best = (way === 'sum' && chooseLongest(code, figures, isRate)) || chooseOneKind(code, figures);
+  const best = (way === 'sum' && chooseToSum(code, figures, isRate)) || chooseOneKind(code, figures);
   if (!best) return null;
   const parts = best.periods.map((part) => mustGet(figures, part));
   const [numerator, denominator] = [sumOf(parts, 'numerator'), sumOf(parts, 'denominator')];
