@@ -23,11 +23,11 @@ const GROWTH = anyOf('toc do (tang|phat trien)|tang truong|muc tang|ty le tang')
 const PER_HEAD = /binh quan|moi nguoi|\/ ?(người|hộ|ha|lao động|vạn dân)/i;
 /** What was added in the period, even to a stock. */
 const ADDED = anyOf(
-  '(tang|co) them|(thanh lap|cong nhan|trong|tham gia|dang ky|cap|xay|xay dung) moi(?! truong)|moi (thanh lap|dang ky|trong)|trong duoc|gieo (trong|cay|sa)|xuong giong|thu hoach|trong rung|ket nap',
+  '(tang|co) them|(thanh lap|cong nhan|trong|tham gia|dang ky|cap|xay|xay dung) moi(?! truong)|moi (thanh lap|dang ky|trong)|trong duoc|gieo (trong|cay|sa)|xuong giong|thu hoach|trong rung|rung trong tap trung|ket nap|dang vien moi',
 );
 /** Stocks: a level on a given date, never summed over periods. */
 const STOCK = anyOf(
-  'dang hoat dong|hien co|du no|^(?!.*(dau tu|ngan sach|xay dung)).*(von huy dong|huy dong von)|tien gui|^(quy mo |tong )?dan so$|tong dan|dan (bo|heo|lon|trau|gia cam)|luy ke|^(tong )?dien tich|tham gia bao hiem|(tong so|so luong) (dang vien|doanh nghiep|hop tac xa)',
+  'dang hoat dong|hien co|du no|^(?!.*(dau tu|ngan sach|xay dung|toan xa hoi)).*(von huy dong|huy dong von)|tien gui|^(quy mo |tong )?dan so$|tong dan|dan (bo|heo|lon|trau|gia cam)|luy ke|^(tong )?dien tich (cay )?(dua|che|ca phe|cao su|ho tieu|dieu|que|an qua|an trai|lau nam|vuon|nuoi|rung|co rung|tu nhien)|tham gia bao hiem|(tong so|so luong) (dang vien|doanh nghiep|hop tac xa)',
 );
 /** Areas of a season or of an event are no stocks, yet their parts may overlap. */
 const SEASONAL = anyOf(
@@ -43,7 +43,7 @@ const COVERAGE = anyOf(
   'tham gia bao hiem|bao phu|che phu|ho (can )?ngheo|nuoc sach|qua dao tao|dat chuan|do thi hoa|no xau',
 );
 const FLOW = anyOf(
-  'ngan sach|thu (noi dia|thue|tu|phi|tien|hut)|xuat khau|nhap khau|xuat nhap|kim ngach|ban le|doanh thu|khach|giai ngan|von (fdi|oda)|von( \\w+){0,3} dau tu|dau tu (cong|toan xa hoi|phat trien)|san luong|gia tri (san xuat|tang them)|tong san pham|viec lam|lao dong.*nuoc ngoai|tai nan|pham phap|toi pham|vu chay|van tai|van chuyen|luan chuyen|ho so',
+  'ngan sach|thu (noi dia|thue|tu|phi|tien|hut)|xuat khau|nhap khau|xuat nhap|kim ngach|ban le|doanh thu|khach|giai ngan|von (fdi|oda)|von( \\w+){0,3} dau tu|dau tu (cong|toan xa hoi|phat trien)|san luong|gia tri (san xuat|tang them)|tong san pham|viec lam|lao dong.*nuoc ngoai|tai nan|pham phap|toi pham|vu chay|van tai|van chuyen|luan chuyen|luu chuyen|ho so',
 );
 /** A change or an average over the period, or an index against another one. */
 const RELATIVE = anyOf('chi so|tang|giam|trung binh');
