@@ -133,3 +133,20 @@ it('tells the public the quarters of a sum, with the value only of a public docu
     ['Quý IV/2024', false],
   ]);
 });
+
+it('quotes no figure in a reminder that was restricted after the figures were frozen', async () => {
+  const world = await openYear();
+  await acceptAll(
+    world,
+    'Ngày 24 tháng 6 năm 2024\nBÁO CÁO\nKết quả 6 tháng năm 2024\nƯớc cả năm 2024, kim ngạch xuất khẩu đạt 1.450 triệu USD.',
+  );
+  const later = await save(world, '10 tháng năm 2024', exportsOf('1.577'));
+  const { id: snapshotId } = must(
+    await world.call('nga', assessments.takeSnapshot, { period: '2024', reason: 'Chốt' }),
+  );
+  const draft = async () =>
+    JSON.stringify(must(await world.call('nga', contract.composeAnnouncement, { snapshotId })).content);
+  expect(await draft()).toContain('1.577');
+  await restrict(world, later);
+  expect(await draft()).not.toContain('1.577');
+});

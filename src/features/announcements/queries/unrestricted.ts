@@ -8,7 +8,7 @@ export const withoutRestricted = async (
   snapshot: SnapshotContent,
 ): Promise<SnapshotContent> => {
   const sources = snapshot.results.flatMap((one) =>
-    [one, one.rival, one.previous].flatMap((it) => it?.source ?? []),
+    [one, one.previous, one.rival, one.passedBy, one.lender].flatMap((it) => it?.source ?? []),
   );
   if (!sources.length) return snapshot;
   const open = await ctx.db
@@ -20,10 +20,12 @@ export const withoutRestricted = async (
   const openIds = new Set(open.map(({ id }) => id));
   const isOpen = ({ source }: { source?: { documentId: string } | null }) =>
     !source || openIds.has(source.documentId);
-  const results = snapshot.results.filter(isOpen).map(({ rival, previous, ...result }) => ({
+  const results = snapshot.results.filter(isOpen).map(({ previous, rival, passedBy, lender, ...result }) => ({
     ...result,
     previous: previous && isOpen(previous) ? previous : null,
     ...(rival && isOpen(rival) && { rival }),
+    ...(passedBy && isOpen(passedBy) && { passedBy }),
+    ...(lender && isOpen(lender) && { lender }),
   }));
   return { ...snapshot, results };
 };
