@@ -115,3 +115,10 @@ it('shows both figures where a locked estimate keeps out a later result', async 
   expect(await findings()).toContain('đang dùng số nhập tay 5.850, văn bản nêu 6.233');
   expect(await reminders()).toMatch(/dùng số nhập tay 5\.850 tỷ đồng, còn văn bản .* nêu 6\.233 tỷ đồng/);
 });
+
+it('lists the estimate of a year-end report beside an estimate that was typed after its date', async () => {
+  const { world, type, findings } = await openYear();
+  await type('5800', { kind: 'estimate' });
+  await acceptAll(world, report('2025-01-15', 'ước đạt 6.233'));
+  expect(await findings()).toContain('đang dùng số nhập tay 5.800, văn bản nêu 6.233');
+});

@@ -21,8 +21,10 @@ export const findUnusedFigure = (
   const typed = asTypedFigure(result, indicator.unit);
   if (!typed || stated.reportedAt < typed.savedAt || stated.isOutlier) return null;
   const isPreliminary = stated.kind === 'estimate' || stated.countedTo !== undefined;
-  if (isPreliminary && (stated.issuedOn ?? `${stated.period.slice(0, 4)}-12-30`) < typed.issuedOn)
-    return null;
+  const year = stated.period.slice(0, 4);
+  // A typed estimate can be an old one that was entered late.
+  const reviewsYear = typed.kind === 'estimate' && (stated.issuedOn ?? '') >= `${year}-12-15`;
+  if (isPreliminary && !reviewsYear && (stated.issuedOn ?? `${year}-12-30`) < typed.issuedOn) return null;
   const value = convertMeasure(stated.value, stated.unit ?? indicator.unit, indicator.unit);
   return value === null || decimal(value).eq(typed.value) || isRoundingOf(stated, typed)
     ? null
