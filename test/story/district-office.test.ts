@@ -123,7 +123,7 @@ it('stores the figures of a black-and-white scan for the district and their quar
   await expect.poll(async () => (await open()).scan?.state, { timeout: 120_000, interval: 300 }).toBe('read');
   // The two models disagree on "quý III" in the title; the office confirms it.
   const { facts, scanned } = await open();
-  for (const fact of facts.filter((one) => one.kind === 'measure' && one.period === '2023-Q3'))
+  for (const fact of facts.filter((one) => one.kind === 'measure' && one.period !== '2023'))
     expect(scanned?.sights[fact.id]?.doubts).toEqual([{ read: 'quý III', other: 'quý II' }]);
   const decisions = facts.map((fact) => ({ factId: fact.id, state: { status: 'accepted' as const } }));
   must(await world.call('nga', readings.saveDecisions, { id, since: 0, decisions }));
@@ -137,6 +137,7 @@ it('stores the figures of a black-and-white scan for the district and their quar
       document,
     }),
   );
-  expect(await figuresOf('THU')).toEqual(['HUYEN 2023-Q3 137.9']);
+  // At 81.6% of the year's estimate, the revenue is the total since January.
+  expect(await figuresOf('THU')).toEqual(['HUYEN 2023-9M 137.9']);
   expect(await figuresOf('LUA')).toEqual(['HUYEN 2023-Q3 51730']);
 });

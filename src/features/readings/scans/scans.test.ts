@@ -37,7 +37,8 @@ describe('uploading a scan', () => {
     const reading = await waitUntilRead(world, body.id);
     expect(reading.scan).toMatchObject({ state: 'read', done: 1, problem: null });
     const revenue = reading.facts.find((fact) => fact.kind === 'measure' && fact.value === '137.9');
-    expect(revenue).toMatchObject({ unit: 'tỷ đồng', period: '2023-Q3' });
+    // 81.6% of the year's estimate, in the report of the third quarter, is the total since January.
+    expect(revenue).toMatchObject({ unit: 'tỷ đồng', period: '2023-9M' });
     const sight = reading.scanned?.sights[revenue?.id ?? ''];
     expect(sight).toMatchObject({ page: 1, doubts: [] });
     expect(sight?.boxes[0]?.x1).toBeGreaterThan(0.4);

@@ -61,6 +61,14 @@ it.each([
   ]);
 });
 
+it.each([
+  ['Thu ngân sách đạt 612,4 tỷ đồng, bằng 58% dự toán.', true],
+  ['Thu ngân sách 6 tháng đạt 612,4 tỷ đồng, bằng 58% dự toán.', false],
+])('doubts a total since January only if a disputed quarter dates it: %s', (sentence, isDoubtful) => {
+  const text = `BÁO CÁO\nTình hình kinh tế - xã hội quý II năm 2021\n\n${sentence}`;
+  expect(see(text, { II: { other: 'III', confidence: 40 } })).toMatchObject([{ isDoubtful }]);
+});
+
 it('doubts a result that follows its plan in the row of a table', () => {
   const table = 'Chỉ tiêu\tĐVT\tKế hoạch 2021\tThực hiện 2021\nThu ngân sách\ttỷ đồng\t150\t168,4';
   expect(see(table, { '168,4': { other: '163,4', confidence: 40 } })).toEqual([

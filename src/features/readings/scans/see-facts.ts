@@ -1,7 +1,9 @@
 // Facts read from pictures: where each is seen, and which of its numbers were hard to read. A fact with a doubtful
 // number is reviewed before it is saved.
 import type { WordPlace } from '../../../formats/read/scan/join-pages.ts';
-import type { ReviewFact } from '../contract.ts';
+import { firstMonths } from '../../../kernel/period.ts';
+import type { MeasureFact, ReviewFact } from '../contract.ts';
+import { isPlanned } from '../proposals.ts';
 import type { UploadRead } from '../read-upload.ts';
 import { numberInPrint } from '../rules.ts';
 import type { Doubt, Sight } from '../scan-contract.ts';
@@ -59,11 +61,21 @@ const findQuarters = ({ text, header }: Read, places: readonly WordPlace[]): Qua
   });
 };
 
+const OWN_MONTHS = /tháng|(?:cả|nửa|đầu) năm/iu;
+
+/** A total since January that names no months ends with the quarter of its report (`sinceJanuary`). */
+const isDatedBy = (fact: MeasureFact, quarter: number): boolean => {
+  const { period, text } = fact;
+  if (!period) return false;
+  if (period.endsWith(`-Q${quarter}`)) return true;
+  const isTotal = period === firstMonths(Number(period.slice(0, 4)), quarter * 3);
+  return isTotal && !isPlanned(fact) && !OWN_MONTHS.test(text);
+};
+
 const quarterDoubts = (fact: ReviewFact, quarters: readonly Quarter[]): Doubt[] => {
   if (fact.kind !== 'measure') return [];
   const found = quarters.find(
-    ({ place, read, reach }) =>
-      fact.period?.endsWith(`-Q${read}`) && fact.end > place.start && fact.start < reach,
+    ({ place, read, reach }) => isDatedBy(fact, read) && fact.end > place.start && fact.start < reach,
   );
   return found
     ? [
