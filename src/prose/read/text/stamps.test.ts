@@ -25,6 +25,7 @@ describe.each([
   'Người ký: Cổng Thông tin điện tử\ntỉnh An Bình\nCơ quan: Văn phòng\nThời gian ký: 05/01/2031 10:22:31 +07:00',
   'Ký bởi: Sở Tài chính Ngày ký: 05-01-2031 10:22:31 +07:00',
   "Digitally signed by Nguyễn Văn An\nDate: 2031.01.05 10:22:31 +07'00'",
+  'Ký bởi: Lê Văn Nam\nLý do: Tôi đã duyệt văn bản này.\nThời gian ký: 05/01/2031 10:22',
   'SAO Y; Văn phòng UBND tỉnh An Bình; 05/01/2031 10:22:31 +07:00',
   'VĂN PHÒNG TỈNH ỦY AN BÌNH\nCÔNG VĂN ĐẾN\nSố: 4512\nNgày: 05/01/2031\nChuyển: Phòng Tổng hợp',
 ])('the stamp %j', (stamp) => {
@@ -42,4 +43,22 @@ describe.each([
 
 test('a field of a form is no stamp', () => {
   expect(findStamps('Người ký: Trần Văn Ba\nThu ngân sách đến 05/01/2031 đạt 435 tỷ đồng.')).toEqual([]);
+});
+
+test.each([
+  'Người ký: Trần Văn Ba\nThu ngân sách đạt 435 tỷ đồng\nCập nhật 05/01/2031 09:15',
+  'Người ký: Trần Văn Ba\nKinh tế của huyện tiếp tục phục hồi.\nCập nhật 05/01/2031 09:15',
+  'SAO Y; Phòng Tài chính\nGiải ngân 91% (số liệu lúc 05/01/2031 17:00).',
+])('a signature does not reach over the text to a later time: %j', (text) =>
+  expect(findStamps(text)).toEqual([]),
+);
+
+test.each([
+  ['Người ký: Trần Văn Ba\nThu ngân sách đạt 435 tỷ đồng.\n', ''],
+  ['', 'Lý do: hụt thu 12 tỷ đồng tiền đất'],
+])('a signature leaves the text beside it: %j, %j', (before, after) => {
+  const stamp =
+    'Ký bởi: UBND Phường 12 quận Tân Phú\nThời gian ký: 05/01/2031 10:22\nEmail: p12@example.vn\n';
+  const text = before + stamp + after;
+  expect(findStamps(text).map(({ start, end }) => text.slice(start, end))).toEqual([stamp]);
 });
