@@ -20,6 +20,11 @@ test.each([
   'Tỷ lệ giải ngân vốn đầu tư công của Sở đạt 91,5%.',
   'Thanh tra Sở đã tiến hành 12 cuộc thanh tra.',
   'Sở hiện có 64 công chức.',
+  'Sở đã tiếp nhận và giải quyết hơn 1.820 hồ sơ.',
+  'Sở đã tiếp 85 lượt công dân.',
+  'Sở được giao 310 tỷ đồng, đã giải ngân 280 tỷ đồng.',
+  'Sở đã giải ngân vốn đầu tư công đạt 280 tỷ đồng.',
+  'Tỷ lệ người dân hài lòng với dịch vụ công của Sở đạt 97%.',
   'I. CÔNG TÁC CỦA SỞ\nChỉ tiêu\tĐơn vị tính\tThực hiện năm 2026\nTỷ lệ giải ngân\t%\t91,5\nSố hồ sơ tiếp nhận\tHồ sơ\t1.820',
 ])("%j is the agency's", (text) => expect(lastPlace(text)).toBe('Sở xây dựng'));
 
@@ -35,6 +40,14 @@ test.each([
   `Sở đã tiếp nhận 1.820 hồ sơ.\n${PAID}`,
   'Theo báo cáo của Sở, tỷ lệ giải ngân vốn đầu tư công đạt 91,5%.',
   `1. Cải cách hành chính của cơ quan nhà nước\n${ON_TIME}`,
+  'Sở đã tiếp tục bám sát các công trình, giải ngân vốn đầu tư công đạt 3.200 tỷ đồng.',
+  'Sở có nhiều cách làm mới, nhờ đó tỷ lệ giải ngân vốn đầu tư công đạt 91,5%.',
+  'Sở đã giải quyết các vướng mắc nên tỷ lệ giải ngân vốn đầu tư công đạt 91,5%.',
+  'Sở đã tổ chức 4 hội nghị, nhờ đó tỷ lệ giải ngân vốn đầu tư công đạt 91,5%.',
+  'Sở được giao theo dõi tiến độ, tỷ lệ giải ngân vốn đầu tư công đạt 91,5%.',
+  'Sở đã tiếp nhận 1.820 hồ sơ. Tỷ lệ dân số có tài khoản dịch vụ công đạt 61%.',
+  'Sở đã tiếp nhận 1.820 hồ sơ, chỉ số SIPAS về mức hài lòng đạt 84%.',
+  'I. CÔNG TÁC CỦA SỞ\nTỷ lệ lập hồ sơ sức khỏe điện tử đạt 88%.',
 ])("%j is the locality's", (text) => expect(lastPlace(text)).toBeUndefined());
 
 test('an agency in charge of a topic reports it for the locality, unless the sentence names the agency', () => {
@@ -48,3 +61,6 @@ test('an agency in charge of a topic reports it for the locality, unless the sen
 
 test('an agency that reads its own report keeps its figures', () =>
   expect(lastPlace(`I. CÔNG TÁC CỦA SỞ\n${PAID}`, 'SỞ XÂY DỰNG', 'Sở Xây dựng')).toBeUndefined());
+
+test('the files of an agency do not make the topic that it is in charge of its own', () =>
+  expect(lastPlace('Sở đã tiếp nhận 1.820 hồ sơ. Tinh giản 95 biên chế.', 'SỞ NỘI VỤ')).toBeUndefined());

@@ -10,13 +10,14 @@ const AGENCY = /^(?:sở|phòng|cục|chi cục|văn phòng|thanh tra|ban(?! ch�
 const LOCALITY = / (?:tỉnh|huyện|quận|thành phố|thị xã) (?!ủy|uỷ).*$/u;
 
 /** The names of such figures, and the agencies that also report them for the whole locality. */
-const TOPICS: readonly (readonly [name: RegExp, inCharge: RegExp])[] = [
+type Topic = readonly [name: RegExp, inCharge: RegExp];
+const TOPICS: readonly Topic[] = [
   [
     /giải ngân(?!.*(?:vay|tín dụng|FDI|nước ngoài))|đầu tư công|kế hoạch vốn|vốn được giao/iu,
     /tài chính|kế hoạch|thống kê|văn phòng/iu,
   ],
   [
-    /hồ sơ|thủ tục hành chính|TTHC|dịch vụ công|hài lòng|văn bản (?:đến|đi)/iu,
+    /hồ sơ(?! sức kh| bệnh án)|thủ tục hành chính|TTHC|dịch vụ công|hài lòng|văn bản (?:đến|đi)/iu,
     /nội vụ|văn phòng|thông tin và/iu,
   ],
   [/biên chế|công chức|viên chức/iu, /nội vụ|tổ chức/iu],
@@ -30,10 +31,18 @@ const ENDS_NAME = '(?=$|[,;:.)]| (?:đạt|là|đã|được|có|ước|năm|tro
 const OF_SELF = `(?:của|thuộc|tại|do|[Tt]oàn|[Đđ]ảng bộ|[Đđ]ảng ủy|[Cc]hi bộ) (?:${SELF}|sở)${ENDS_NAME}`;
 const OWN_HEADING = new RegExp(OF_SELF, 'iu');
 const INTERNAL = /nội bộ/iu;
-const OWN_SENTENCE = new RegExp(
-  `(?:^|[,;:+-] |\\d[.)] |Thanh tra )${SELF} (?:đã |hiện )?(?:được (?:giao|bố trí|phân bổ)|tiếp|giải|có|kết nạp|(?:tiến hành|thực hiện|triển khai|tổ chức) \\d)|(?<!(?:báo cáo|số liệu|thống kê|đánh giá) )${OF_SELF}`,
+const NAMES_SELF = new RegExp(`(?<!(?:báo cáo|số liệu|thống kê|đánh giá) )${OF_SELF}`, 'u');
+const HEDGE = 'được|tổng số|tổng cộng|hơn|trên|gần|khoảng|mới|thêm';
+const OBJECT =
+  'và|xử lý|giải quyết|thụ lý|đúng hạn|trước hạn|tổng|số|kế hoạch|vốn|đầu tư công|hồ sơ|thủ tục hành chính|TTHC|công dân|biên chế|năm|là|ước|đạt';
+const HANDLES = `(?:được (?:giao|bố trí|phân bổ)|tiếp(?: nhận)?|giải (?:quyết|ngân)|kết nạp)(?:,? (?:${HEDGE}|${OBJECT})){0,8}:? \\d`;
+/** These verbs take any object: "Sở đã tổ chức 4 hội nghị" says nothing of whose capital follows. */
+const COUNTS = `(?:có|tiến hành|thực hiện|triển khai|tổ chức)(?: (?:${HEDGE})){0,2} \\d[\\d.,/%]* (?:cuộc|đoàn|cán bộ|người|công chức|viên chức|biên chế|đảng viên|chi bộ|hồ sơ|thủ tục|TTHC|dịch vụ công)(?! họp)`;
+const OWN_WORK = new RegExp(
+  `(?:^|[,;:+-] |\\d[.)] |Thanh tra )${SELF} (?:đã |hiện )?(?:${HANDLES}|${COUNTS})`,
   'u',
 );
+const OF_POPULATION = /(?:tỷ lệ|tỉ lệ|chỉ số|mức).* (?:người dân|nhân dân|dân số|hộ)(?![A-Za-zÀ-ỹ])|SIPAS/iu;
 /** The agency speaks of the locality, or of the work of others. */
 const OF_WHOLE =
   /(?:toàn|cả|của|địa bàn) (?:tỉnh|huyện|thành phố|thị xã|quận|ngành)|trên địa bàn|tham mưu|tổng hợp|đôn đốc|các (?:sở|huyện|xã|địa phương|chủ đầu tư)|cấp (?:huyện|xã)/iu;
@@ -71,18 +80,20 @@ export function markAgencyFigures(
   const agency = nameAgency(issuer, text);
   const headings = listHeadings(lines);
   // The words about the agency, or about the locality, hold for the rest of their paragraph.
-  const isOwnIn = new Map<number | undefined, boolean>();
+  const lastIn = new Map<number | undefined, { isOwn: boolean; topic: Topic }>();
   for (const draft of drafts) {
     const topic = TOPICS.find(([name]) => name.test(`${draft.indicator} ${draft.unit ?? ''}`));
     if (topic === undefined || draft.place !== undefined) continue;
     const sentence = draft.fromTable ? undefined : sentences[draft.sentence];
     const words = sentence ? text.slice(sentence.start, draft.end) : draft.indicator;
-    const stated = OF_WHOLE.test(words)
-      ? false
-      : OWN_SENTENCE.test(words) || isOwnIn.get(sentence?.paragraph);
-    if (sentence && stated !== undefined) isOwnIn.set(sentence.paragraph, stated);
-    const isOwnHeading = (title: string) =>
-      INTERNAL.test(title) || (OWN_HEADING.test(title) && !topic[1].test(agency));
+    const isInCharge = topic[1].test(agency);
+    const last = lastIn.get(sentence?.paragraph);
+    const carried = last?.isOwn && isInCharge && last.topic !== topic ? undefined : last?.isOwn;
+    const ofWork = OWN_WORK.test(words) || carried;
+    const inherited = ofWork && OF_POPULATION.test(draft.indicator) ? undefined : ofWork;
+    const stated = OF_WHOLE.test(words) ? false : NAMES_SELF.test(words) || inherited;
+    if (sentence && stated !== undefined) lastIn.set(sentence.paragraph, { isOwn: stated, topic });
+    const isOwnHeading = (title: string) => INTERNAL.test(title) || (OWN_HEADING.test(title) && !isInCharge);
     const title = headings
       .findLast(({ start }) => start <= draft.start)
       ?.titles.findLast((one) => OF_WHOLE.test(one) || isOwnHeading(one));
