@@ -152,6 +152,34 @@ describe('a list of other articles', () => {
     'Có thể bạn quan tâm\nHuyện An Hòa xuất khẩu 64 triệu USD',
   ])('ends where the article goes on: %j', (list) => expect(wordsOf(inserted(2, list))).toBe(ARTICLE));
 
+  describe.each(['Tin liên quan', 'Đọc nhiều'])('below %j', (heading) => {
+    test.each([
+      BODY,
+      `Sản lượng lúa đạt 52.000 tấn; cam đạt 900 tấn…\n${BODY}`,
+      `Sản lượng lúa đạt 52.000 tấn, cam đạt 900 tấn...\n${BODY}`,
+      `Vài số liệu chính\n- Sản lượng lúa đạt 52.000 tấn\n- Cam đạt 900 tấn\n${BODY}`,
+      `${BODY}\nSản xuất nông nghiệp tiếp tục là trụ đỡ\nSản lượng lúa đạt 52.000 tấn.`,
+    ])('leaves the rest of the article: %j', (rest) => {
+      const box = `${heading}\nCầu Tân Lập thông xe trước Tết Nguyên đán`;
+      expect(wordsOf([HEADLINE, LEAD, box, rest].join('\n'))).toBe(
+        wordsOf([HEADLINE, LEAD, rest].join('\n')),
+      );
+    });
+
+    test('includes a headline that is cut short', () =>
+      expect(wordsOf(inserted(2, `${heading}\n${LINKS} nhờ…`))).toBe(ARTICLE));
+
+    test.each([
+      ['are cut short', '', '…'],
+      ['follow the author', 'Thanh Hòa\n', '.'],
+    ])('includes summaries that %s', (_, author, end) => {
+      const list = `${SUMMARY.slice(0, -1)}${end}\nVụ cam năm nay được mùa, được giá\nSản lượng cam đạt 900 tấn${end}`;
+      expect(wordsOf(inserted(3, `${author}${heading}\n${list}\n© 2032 Báo An Hòa.`))).not.toMatch(
+        /41\.000|900/,
+      );
+    });
+  });
+
   test('leaves the subheading after it', () =>
     expect(wordsOf(inserted(2, `Tin liên quan\n${LINKS}\nMục tiêu năm 2031`))).toBe(
       inserted(2, 'Mục tiêu năm 2031'),
