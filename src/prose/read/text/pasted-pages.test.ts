@@ -42,8 +42,19 @@ describe('the mark of a footnote', () => {
     expect(factsIn(text)).toEqual(factsIn(BODY.replaceAll('§', '')));
   });
 
+  test('is the last one before its note, on each page', () => {
+    const page = 'Mẫu ab1 và nguồn thu1 đều tăng.\n1 Theo số liệu của ngành thuế.\n';
+    expect(
+      reflow(page.repeat(2))
+        .text.match(/[a-z]*\[?1\]?/g)
+        ?.join(' '),
+    ).toBe('ab1 thu[1] [1] ab1 thu[1] [1]');
+  });
+
   test.each([
     `Xây mới 900 m2 nhà ở, cấp 4.000 m3 nước và giảm 20 tấn CO2 trên tuyến QL1.\n${NOTES}`,
     'Xuất khẩu đạt 64 triệu USD2, tăng 5%.\nKhông có chú thích.',
+    'Huyện có thêm2 làng nghề.\n2 Chương trình khuyến công được triển khai.',
+    'Huyện xây dựng2 trường mầm non.\n2 Chương trình giáo dục được triển khai.',
   ])('is not seen in %j', (text) => expect(reflow(text).text).toBe(text));
 });
