@@ -32,7 +32,15 @@ const findMiddleGap = (line: readonly Glyph[]): Strip | undefined => {
 export const findGutter = (lines: readonly (readonly Glyph[])[]): number | undefined => {
   const gaps = lines.flatMap((line) => findMiddleGap(line) ?? []);
   const positions = [...new Set(gaps.map(({ to }) => Math.round(to) - 2))];
-  const counts = positions.map((x) => gaps.filter(({ from, to }) => from < x && x < to).length);
-  const most = Math.max(FEWEST_LINES, ...counts);
-  return positions[counts.indexOf(most)];
+  const starts = Float64Array.from(gaps, ({ from }) => from).sort();
+  const ends = Float64Array.from(gaps, ({ to }) => to).sort();
+  const counts = new Map<number, number>();
+  let [opened, closed] = [0, 0];
+  for (const x of positions.toSorted((a, b) => a - b)) {
+    while ((starts[opened] ?? Infinity) < x) opened++;
+    while ((ends[closed] ?? Infinity) <= x) closed++;
+    counts.set(x, opened - closed);
+  }
+  const most = counts.values().reduce((a, b) => Math.max(a, b), FEWEST_LINES);
+  return positions.find((x) => counts.get(x) === most);
 };

@@ -37,13 +37,15 @@ export type GlyphRow = { y: number; size: number; glyphs: Glyph[] };
 const HAS_BLANK = /Số:?\/|ngàytháng|thángnăm/u;
 /** In ems. */
 const FARTHEST_ENTRY = 0.9;
+/** More than a number and a date have. Each digit is compared with each glyph of its row. */
+const MOST_DIGITS = 24;
 
 const isSpace = ({ text }: Glyph): boolean => text.trim() === '';
 const overlaps = (a: Glyph, b: Glyph): boolean =>
   Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > Math.min(a.width, b.width) / 3;
 
-const hasBlankFor = (row: GlyphRow, entry: GlyphRow): boolean => {
-  if (Math.abs(row.y - entry.y) > row.size * FARTHEST_ENTRY) return false;
+const hasBlankFor = (row: GlyphRow, y: number, digits: readonly Glyph[]): boolean => {
+  if (Math.abs(row.y - y) > row.size * FARTHEST_ENTRY) return false;
   const printed = row.glyphs.filter((glyph) => !isSpace(glyph)).sort((a, b) => a.x - b.x);
   return (
     HAS_BLANK.test(
@@ -51,7 +53,7 @@ const hasBlankFor = (row: GlyphRow, entry: GlyphRow): boolean => {
         .map(({ text }) => text)
         .join('')
         .normalize(),
-    ) && !printed.some((glyph) => entry.glyphs.some((digit) => !isSpace(digit) && overlaps(glyph, digit)))
+    ) && !printed.some((glyph) => digits.some((digit) => overlaps(glyph, digit)))
   );
 };
 
@@ -59,9 +61,11 @@ const hasBlankFor = (row: GlyphRow, entry: GlyphRow): boolean => {
 export const fillBlanks = (rows: GlyphRow[]): GlyphRow[] =>
   rows.filter((entry, i) => {
     if (!entry.glyphs.every(({ text }) => /^[\d\s]*$/.test(text))) return true;
-    const row = [rows[i + 1], rows[i - 1]].find((other) => other && hasBlankFor(other, entry));
+    const typed = entry.glyphs.filter((glyph) => !isSpace(glyph));
+    if (typed.length > MOST_DIGITS) return true;
+    const row = [rows[i + 1], rows[i - 1]].find((other) => other && hasBlankFor(other, entry.y, typed));
     if (!row) return true;
-    const digits = entry.glyphs.filter((glyph) => !isSpace(glyph)).map((digit) => ({ ...digit, y: row.y }));
+    const digits = typed.map((digit) => ({ ...digit, y: row.y }));
     row.glyphs = [
       ...row.glyphs.filter((glyph) => !isSpace(glyph) || !digits.some((digit) => overlaps(glyph, digit))),
       ...digits,
