@@ -1,7 +1,7 @@
 // A total over some of the districts is not the result of the province.
 import { describe, expect, it } from 'vitest';
 import { openSharedApp } from '../../../test/harness/index.ts';
-import { must } from '../../../test/harness/read-documents.ts';
+import { acceptAll, must } from '../../../test/harness/read-documents.ts';
 import { contract as indicators } from '../indicators/contract.ts';
 import { contract as people } from '../people/contract.ts';
 import { contract as plans } from '../plans/contract.ts';
@@ -126,6 +126,85 @@ describe('a total over districts without due dates', () => {
     expect(await row()).toMatchObject({ band: 'no_data' });
     await report(TINH, '120', '2020');
     expect(await row()).toMatchObject(RATED);
+  });
+});
+
+describe('a total over departments without due dates', () => {
+  const REPORT = `UBND TỈNH BẾN TRE
+SỞ TÀI CHÍNH
+Số: 41/BC-STC
+Bến Tre, ngày 18 tháng 12 năm 2021
+
+BÁO CÁO
+Kết quả thực hiện nhiệm vụ năm 2021
+
+Năm 2021, Sở đã giải ngân vốn đầu tư công đạt 120 tỷ đồng.`;
+
+  const withTarget = async (owner?: 'indicator' | 'target') => {
+    const world = await newWorld();
+    const { TINH, STC } = world.unit;
+    const { id: indicatorId } = must(
+      await world.call('nga', indicators.createIndicator, {
+        code: 'GN',
+        nameVi: 'Giải ngân vốn đầu tư công',
+        unit: 'tỷ đồng',
+        direction: 'up',
+        area: 'economy',
+        unitAggregation: 'sum',
+        ...(owner === 'indicator' && { ownerUnitId: STC }),
+      }),
+    );
+    const { id } = must(
+      await world.call('nga', resolutions.createResolution, { title: 'NQ', period: '2021' }),
+    );
+    must(
+      await world.call('nga', resolutions.addTarget, {
+        id,
+        indicatorId,
+        unitId: TINH,
+        period: '2021',
+        operator: 'gte',
+        baselines: [{ name: 'plan', isRating: true, value: '100' }],
+        ...(owner === 'target' && { ownerUnitId: STC }),
+      } as never),
+    );
+    must(await world.call('nga', resolutions.adoptResolution, { id, adoptedOn: '2021-01-05' }));
+    const report = async (unitId: string) =>
+      must(
+        await world.call('nga', indicators.reportValue, {
+          indicatorId,
+          unitId,
+          period: '2021',
+          value: '120',
+        }),
+      );
+    const row = async () => must(await world.call('mai', contract.getOverview, { year: 2021 })).rows[0];
+    return { world, indicatorId, report, row };
+  };
+
+  it('is complete with the typed figure of one department, unless others were given a plan', async () => {
+    const { world, indicatorId, report, row } = await withTarget();
+    const { STC, SCT } = world.unit;
+    await report(STC);
+    expect(await row()).toMatchObject(RATED);
+    const given = [STC, SCT].map((unitId) => ({ unitId, value: '50' }));
+    must(await world.call('nga', plans.assignPlans, { indicatorId, period: '2021', plans: given } as never));
+    expect(await row()).toMatchObject({ band: 'no_data', result: { owing: 1 } });
+  });
+
+  it.each(['indicator', 'target'] as const)(
+    'is complete with the report of the owner of the %s',
+    async (owner) => {
+      const { world, row } = await withTarget(owner);
+      await acceptAll(world, REPORT);
+      expect(await row()).toMatchObject({ ...RATED, result: { value: '120', how: 'units', owing: 0 } });
+    },
+  );
+
+  it('is partial with a figure from the report of a department that is not responsible', async () => {
+    const { world, row } = await withTarget();
+    await acceptAll(world, REPORT);
+    expect(await row()).toMatchObject({ band: 'no_data', result: { value: '120', how: 'units', owing: 1 } });
   });
 });
 

@@ -31,6 +31,9 @@ const storedTotal = (unit: RawBuilder<unknown>, period: RawBuilder<unknown>) => 
  * dates in the year, plans for the year, last year's figures. Last year counts only if it added up to the parent's own
  * figure, because it may have been partial as well.
  *
+ * Without any of these, only territories expect their siblings, since one department usually reports for the whole body.
+ * The exception is a figure read from the report of a department that is not responsible: it may be of its own administration.
+ *
  * Nothing is missing where units below have due dates for this very period: `listOwing` counts those.
  */
 export const mapCoverage = async (
@@ -74,6 +77,9 @@ export const mapCoverage = async (
         order by figure_place(v.vintage, v.kind) limit 1) own on true),
     sibling as (
       select n.key, n.parent_id, n.kind, n.is_included,
+        n.kind in ('province', 'district', 'commune') or (n.has_passage and n.id is distinct from i.owner_unit_id and not exists (
+          select from target t where t.body_id = plenum_body() and t.indicator_id = c.indicator_id and t.owner_unit_id = n.id
+            and left(t.period, 4) = c.year)) as expects_siblings,
         not n.is_included and not exists (
           select ${ownValue(unit, period)} and v.superseded_at is null and v.no_figure_reason <> 'not_yet_available') as is_silent,
         case
@@ -95,8 +101,10 @@ export const mapCoverage = async (
         select key, parent_id, kind from answered group by 1, 2, 3 having bool_or(is_included) and not bool_and(is_included))),
     missing as (
       select key, count(*) as units
-      from (select *, min(evidence) over (partition by key, parent_id, kind) as best from sibling) s
-      where is_silent and evidence = best group by key),
+      from (
+        select *, min(evidence) over siblings as best, bool_or(expects_siblings) over siblings as expects_all
+        from sibling window siblings as (partition by key, parent_id, kind)) s
+      where is_silent and evidence = best and (best < 4 or expects_all) group by key),
     with_dues as (
       select n.key from node n join cell c using (key)
       join report_due d on d.body_id = plenum_body() and d.unit_id = n.id and d.indicator_id = c.indicator_id and d.period = c.period
