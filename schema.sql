@@ -3374,6 +3374,7 @@ create table indicator_value (
   CHECK ((vintage = ANY (ARRAY['estimate'::text, 'provisional'::text, 'final'::text])))
 );
 CREATE INDEX indicator_value_illustrative ON public.indicator_value USING btree (body_id, indicator_id, period) WHERE (illustrative AND (superseded_at IS NULL));
+CREATE INDEX indicator_value_notable ON public.indicator_value USING btree (body_id, indicator_id, period) WHERE ((superseded_at IS NULL) AND ((value IS NULL) OR (kind = 'estimate'::text) OR (vintage = 'estimate'::text) OR (source_start IS NOT NULL)));
 CREATE INDEX indicator_value_source ON public.indicator_value USING btree (body_id, source_document_id) WHERE (source_document_id IS NOT NULL);
 CREATE INDEX indicator_value_unit_now ON public.indicator_value USING btree (body_id, unit_id, period, indicator_id) INCLUDE (kind, vintage, value) WHERE (superseded_at IS NULL);
 CREATE UNIQUE INDEX indicator_value_current ON public.indicator_value USING btree (body_id, indicator_id, unit_id, period, kind, vintage) WHERE (superseded_at IS NULL);

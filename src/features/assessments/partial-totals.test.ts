@@ -118,6 +118,14 @@ describe('a total over districts without due dates', () => {
     expect(await row()).toMatchObject(RATED);
   });
 
+  it('does not take a district without a plan for one with a plan', async () => {
+    const { world, indicatorId, report, row, addUnit, BD, CL } = await withDistricts();
+    const given = [BD, CL].map((unitId) => ({ unitId, value: '50' }));
+    must(await world.call('nga', plans.assignPlans, { indicatorId, period: '2021', plans: given } as never));
+    for (const unitId of [BD, await addUnit('GT')]) await report(unitId, '60');
+    expect(await row()).toMatchObject({ band: 'no_data', result: { value: '120', owing: 1 } });
+  });
+
   it('needs only last year’s districts, if they added up to the province’s own figure', async () => {
     const { report, row, TINH, BT, BD } = await withDistricts();
     for (const period of ['2020', '2021']) for (const unitId of [BT, BD]) await report(unitId, '60', period);

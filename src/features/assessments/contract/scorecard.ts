@@ -76,7 +76,7 @@ const Result = z.object({
   unitCount: z.number().int().default(1),
   /** How many child units have not reported yet; only for totals. */
   owing: z.number().int().default(0),
-  /** Of a computed figure: the values that it was computed from. Absent for more than 60, and in older snapshots. */
+  /** Of a computed figure: the values that it was computed from. Empty for more than 60; absent in older snapshots. */
   inputIds: z.array(Id).optional(),
   /** Of a result computed from shorter periods, all present, where any of their figures was read from a document. */
   readParts: z.object({ periods: z.array(PeriodCode), isSum: z.boolean() }).optional(),

@@ -60,7 +60,11 @@ const withYearBefore = (parts: readonly Part[]): string[] => [
 ];
 
 /** A total over some of the units gives way to the unit's own figures of parts of the period. */
-const preferOwn = async ({ db, body }: Of, figures: readonly Made[]): Promise<Made[]> => {
+const preferOwn = async (
+  { db, body }: Of,
+  figures: readonly Made[],
+  inputsIn: readonly string[],
+): Promise<Made[]> => {
   const partial = figures.filter(({ owing }) => owing > 0);
   const keys = new Set(partial.map(keyOf));
   const own = await listYearValues(db, {
@@ -74,6 +78,7 @@ const preferOwn = async ({ db, body }: Of, figures: readonly Made[]): Promise<Ma
   const traced = await traceFigures(
     db,
     own.filter((one) => keys.has(keyOf(one))),
+    { inputsIn, maxInputs: MAX_INPUTS },
   );
   const instead = new Map(traced.map((one) => [keyOf(one), { ...one, owing: 0 }]));
   return figures.map((one) => instead.get(keyOf(one)) ?? one);
@@ -113,12 +118,15 @@ const loadFigures = async ({ db, body }: Of, targets: readonly Whole[]): Promise
   );
   const unreported = yearValues.filter((one) => !reported.has(keyOf(one)));
   const kinds = new Set(parts.map(({ period }) => getPeriod(period).kind));
+  // Other periods serve only the trend and the change, which show no inputs.
+  const inputsIn = [...new Set(parts.map(({ period }) => period))];
   const traced = await traceFigures(
     db,
     unreported.filter(({ period }) => kinds.has(getPeriod(period).kind)),
+    { inputsIn, maxInputs: MAX_INPUTS },
   );
   const made = Map.groupBy(
-    await preferOwn({ db, body }, traced),
+    await preferOwn({ db, body }, traced, inputsIn),
     (one) => `${one.indicatorId} ${one.unitId}`,
   );
   return {
