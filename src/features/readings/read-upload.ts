@@ -101,6 +101,16 @@ const noteWords = (note: PaperNote): Words => {
         vi: `Không đọc trang tính ẩn “${note.name}”`,
         en: `The hidden sheet “${note.name}” was left out`,
       };
+    case 'hidden_cells_left_out': {
+      const count = (rows: string, columns: string, and: string) =>
+        [note.rows && `${note.rows} ${rows}`, note.columns && `${note.columns} ${columns}`]
+          .filter(Boolean)
+          .join(and);
+      return {
+        vi: `Không đọc ${count('dòng', 'cột', ' và ')} đang bị ẩn, lọc hoặc thu gọn ở trang tính “${note.name}”. Nếu cần các số đó, hãy cho hiện lại trong bảng tính rồi tải tệp lên lần nữa`,
+        en: `Left out of the sheet “${note.name}” as hidden, filtered or collapsed: ${count(note.rows === 1 ? 'row' : 'rows', note.columns === 1 ? 'column' : 'columns', ' and ')}. If you need their figures, show them in the workbook and upload it again`,
+      };
+    }
     case 'damaged_text':
       return {
         vi: `Có ${note.count} chỗ chữ bị hỏng trong tệp`,

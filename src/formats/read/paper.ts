@@ -18,6 +18,7 @@ export type PaperNote =
   | { code: 'mislabelled'; named: string; found: PaperFormat }
   | { code: 'legacy_encoding'; encoding: string }
   | { code: 'hidden_sheet_left_out'; name: string }
+  | { code: 'hidden_cells_left_out'; name: string; rows: number; columns: number }
   | { code: 'damaged_text'; count: number };
 
 export type Paper = {

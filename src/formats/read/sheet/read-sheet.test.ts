@@ -52,9 +52,12 @@ it('gives every cell with its address, raw type and exact value', async () => {
 it('shows a paper numbers as a Vietnamese reader expects them, hidden sheets left out and named', async () => {
   const paper = await readPaper(await book(), 'a.xlsx');
   expect(paper.text).toBe(
-    'Bảng chỉ tiêu\t\t\nTên\tKế hoạch\tĐạt\nThu ngân sách\t4896,8\t101,29%\nTổng\t0,3\t9793,6\nNgày\t02/12/2021\ttrue',
+    'Bảng chỉ tiêu\t\t\nTên\tKế hoạch\tĐạt\nThu ngân sách\t4896,8\t101,29%\nNgày\t02/12/2021\ttrue',
   );
-  expect(paper.notes).toEqual([{ code: 'hidden_sheet_left_out', name: 'Ẩn' }]);
+  expect(paper.notes).toEqual([
+    { code: 'hidden_sheet_left_out', name: 'Ẩn' },
+    { code: 'hidden_cells_left_out', name: 'Chỉ tiêu', rows: 1, columns: 0 },
+  ]);
 });
 
 it('takes no count of rows that only carry a style', async () => {

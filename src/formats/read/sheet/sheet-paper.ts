@@ -7,8 +7,9 @@ import { fillDown } from '../merged.ts';
 import type { Block, Paper, PaperNote } from '../paper.ts';
 import { blocksToText } from '../paper-text.ts';
 import { encodingNotes } from '../read-text.ts';
-import { gatherSheets, placeOf, type SheetCell, type SheetCells, type SheetPiece } from './cells.ts';
+import { gatherSheets, type SheetCell, type SheetCells, type SheetPiece } from './cells.ts';
 import { csvPieces, openCsv } from './csv.ts';
+import { selectVisible, type VisibleSheet } from './visible-cells.ts';
 import { xlsxPieces } from './xlsx.ts';
 
 /** "1,234.5" or "1.234,5": figures that can be read in one way only. "1.1" may be the number of a row. */
@@ -18,7 +19,7 @@ const VIETNAMESE =
 const NUMERAL = /^\s*[-+(]?\d[\d.,]*\)?\s*%?\s*$/;
 
 /** Whether the figures typed as text are English, while stored ones are given a decimal comma. */
-const isEnglish = (sheet: SheetCells): boolean => {
+const isEnglish = (sheet: VisibleSheet): boolean => {
   const texts = sheet.cells.filter(({ type }) => type === 'text').map(({ value }) => value.trim());
   return texts.some((text) => ENGLISH.test(text)) && !texts.some((text) => VIETNAMESE.test(text));
 };
@@ -41,7 +42,7 @@ const shown = (cell: SheetCell): string => {
 };
 
 /** Far-off cells must not make a grid of a million places: empty rows and columns are left out. */
-const sheetRows = (sheet: SheetCells): string[][] => {
+const sheetRows = (sheet: VisibleSheet): string[][] => {
   const hasStored = sheet.cells.some(({ type }) => type === 'number');
   const rewrite = hasStored && isEnglish(sheet) ? swapMarks : (text: string) => text;
   const columns = [...new Set(sheet.cells.map((cell) => cell.column))].sort((a, b) => a - b);
@@ -52,10 +53,9 @@ const sheetRows = (sheet: SheetCells): string[][] => {
     rows.set(cell.row, row);
     row[place.get(cell.column) ?? 0] = cell.type === 'text' ? rewrite(shown(cell)) : shown(cell);
   }
-  for (const area of sheet.merges) {
-    const [from, to] = area.split(':').map((address) => placeOf(address));
-    const column = place.get(from?.column ?? -1);
-    if (!from || !to || column === undefined || to.row - from.row > MAX_MERGED_ROWS) continue;
+  for (const { from, to } of sheet.areas) {
+    const column = place.get(from.column);
+    if (column === undefined || to.row - from.row > MAX_MERGED_ROWS) continue;
     const text = rows.get(from.row)?.[column] ?? '';
     for (let row = from.row + 1; row <= to.row; row++) {
       const line = rows.get(row);
@@ -74,7 +74,8 @@ const sheetsToPaper = (
   sheets: SheetCells[],
   notes: PaperNote[],
 ): Paper => {
-  const seen = sheets.filter((sheet) => !sheet.isHidden && sheet.cells.length > 0);
+  const visible = sheets.filter((sheet) => !sheet.isHidden).map(selectVisible);
+  const seen = visible.filter((sheet) => sheet.cells.length > 0);
   if (seen.length === 0) throw new PaperError('empty', { format });
   const blocks = seen.flatMap((sheet): Block[] => {
     if (new Set(sheet.cells.map((cell) => cell.column)).size * sheet.rowCount > MAX_GRID_PLACES)
@@ -88,7 +89,10 @@ const sheetsToPaper = (
   const hidden: PaperNote[] = sheets
     .filter((sheet) => sheet.isHidden)
     .map((sheet) => ({ code: 'hidden_sheet_left_out', name: sheet.name }));
-  return { format, ...blocksToText(blocks), notes: [...notes, ...hidden] };
+  const partlyHidden: PaperNote[] = visible
+    .filter(({ hidden: { rows, columns } }) => rows + columns > 0)
+    .map((sheet) => ({ code: 'hidden_cells_left_out', name: sheet.name, ...sheet.hidden }));
+  return { format, ...blocksToText(blocks), notes: [...notes, ...hidden, ...partlyHidden] };
 };
 
 /** Ends the reading at the limit, so that a table that is too long is refused within seconds. */

@@ -20,7 +20,10 @@ describe.each(['formats.xlsx', 'formats-inline.xlsx', 'formats.xls', 'formats.od
       '318',
       '03/05/2025',
     ]);
-    expect(notes).toEqual([{ code: 'hidden_sheet_left_out', name: 'Nháp' }]);
+    expect(notes).toEqual([
+      { code: 'hidden_sheet_left_out', name: 'Nháp' },
+      { code: 'hidden_cells_left_out', name: 'Chợ', rows: 1, columns: 1 },
+    ]);
   });
 
   it('keeps merged areas, hidden cells, errors and long texts', async () => {
