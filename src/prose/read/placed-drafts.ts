@@ -6,6 +6,7 @@ import { markRevisedResults } from './output/revised-results.ts';
 import { selectCounts, selectPublic } from './output/select.ts';
 import { withoutUnreported } from './output/unreported.ts';
 import { placeOfDocument } from './places/document-place.ts';
+import { withFormerUnits } from './places/former-units.ts';
 import { withoutLandmarks } from './places/headline-landmarks.ts';
 import { parseHome, withoutAddressOfHome } from './places/home.ts';
 import { placeFigures } from './places/index.ts';
@@ -15,6 +16,7 @@ import type { DraftedProse } from './prose-drafts.ts';
 import { inheritGrowth } from './refine/relations/growth-parts.ts';
 import { judgeSides } from './sides/judge-sides.ts';
 import { tableFacts } from './tables/facts.ts';
+import { markNamesakes } from './tables/merged-units.ts';
 import { aimSentenceRows } from './tables/sentence-rows.ts';
 import { listedTasks } from './tasks/listed-tasks.ts';
 import { taskFacts } from './tasks/table-tasks.ts';
@@ -38,7 +40,10 @@ export function placeDrafts(drafted: DraftedProse, options: ReadOptions) {
   const { text: prose, sentences, paper: frame, mayMatch } = framed;
   const given = [...proseTasks(prose, sentences, options.isOrder), ...listedTasks(proseLines, times, header)];
   judgeSides(stated, framed);
-  const tabled = tables.filter((t) => t.kind !== 'tasks').map((t) => tableFacts(t, frame));
+  const home = parseHome(options.home);
+  const tabled = tables
+    .filter((t) => t.kind !== 'tasks')
+    .map((t) => tableFacts(markNamesakes(t, home?.text, year), frame));
   const labelled = labelledTasks(proseLines, times);
   aimTaskFigures(stated, labelled);
   aimSentenceRows(stated, tables);
@@ -58,7 +63,6 @@ export function placeDrafts(drafted: DraftedProse, options: ReadOptions) {
   const counted = kept.map((count) => dateCount(count, framed, periodAt, year));
   dateByResults(counted, reported);
   const isTurn = ({ start }: Sentence) => normal.turns.has(toSource(normal, start));
-  const home = parseHome(options.home);
   const localities = withoutAddressOfHome(readLocalities(prose, sentences), home);
   const located = withoutLandmarks(
     { text: prose, sentences, localities, mayMatch, isTurn, credit: normal.credit },
@@ -71,7 +75,7 @@ export function placeDrafts(drafted: DraftedProse, options: ReadOptions) {
     reported,
     home,
   );
-  placeFigures(located, { reported, candidates, counts: counted }, about, home);
+  placeFigures(withFormerUnits(located), { reported, candidates, counts: counted }, about, home);
   // Without a locality, the agency itself can be the body for which the report is read.
   if (home && header.issuer)
     markAgencyFigures(located, candidates, { issuer: header.issuer.text, lines: proseLines });

@@ -70,3 +70,13 @@ test('a district is no province that has its letters', () => {
   expect(placeOfPaper({ place: 'Phù Yên', level: 'huyện' }, units)).toBe('toàn huyện');
   expect(placeOfPaper({ place: 'Phu Yen', level: 'huyện' }, units)).toBe('Phu Yen');
 });
+
+test.each([
+  ['xã Sơn Hà (mới)', 'Xã Sơn Hà', 'own'],
+  ['Sơn Hà sau sáp nhập', 'Xã Sơn Hà', 'own'],
+  ['xã Sơn Hà', 'Xã Sơn Hà (mới)', 'own'],
+  ['xã Sơn Hà (cũ)', 'Xã Sơn Hà', null],
+  ['tỉnh sau sáp nhập', 'Tỉnh An Sơn', null],
+])('compares “%s” with the merged body “%s”', (place, name, unitId) =>
+  expect(unitOfFigure(place, { id: 'own', name }, []).unitId).toBe(unitId),
+);

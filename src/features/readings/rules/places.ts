@@ -27,10 +27,14 @@ const OWN =
   /^(?:(?:toan|ca|tren|dia ban)\s+)*(tinh|thanh pho|thi xa|thi tran|quan|huyen|xa|phuong|thon|ap|ban|xom|khu pho|to dan pho)$/;
 const COUNTRY = 'ca nuoc';
 
+/** "An Sơn (mới)" is today's An Sơn. "An Sơn (cũ)" keeps its mark, and so is another place. */
+const MERGED =
+  /(?: ?\((?:moi|sau(?: khi)? (?:sap nhap|hop nhat|sap xep))\)| sau(?: khi)? (?:sap nhap|hop nhat|sap xep))$/;
+
 const read = memoize((name): { level: string | null; bare: string; whole: string } => {
   const folded = SHORT.reduce(
     (text, [short, long]) => text.replace(short, long),
-    fold(placeOfOffice(name.trim())),
+    fold(placeOfOffice(name.trim())).replace(MERGED, ''),
   );
   const level = LEVEL.exec(folded)?.[1] ?? null;
   const bare = placeKey(level ? folded.slice(level.length) : folded);

@@ -2,6 +2,7 @@
 // đợt này") or did not happen ("lẽ ra", "đủ sức"). They become no facts; a finding lists them for the reviewer.
 import { withoutPlaceWords } from '../frame/kind-cues.ts';
 import { endOfFigure } from '../layout/notes.ts';
+import { AFTER_MERGER, BEFORE_MERGER } from '../lexicon/mergers.ts';
 import { addsUpOverYears, isYearlyFlow } from '../refine/periods/years-of-work.ts';
 import { comparesWithPlan, type Draft, isResult, type Prose } from '../site.ts';
 import { unwrap } from '../text/clause.ts';
@@ -15,6 +16,7 @@ const OPENS = '(?<=^|[.;“"] ?|nếu như |còn nhớ |, trong khi )';
 const FORMER_TIME = phrasesOf(
   `${OPENS}(?:(?:khi|lúc|thời điểm|ngày|hồi) (?:mới|còn|chưa|bắt (?:đầu|tay))|(?:(?:những )?(?:ngày|buổi)|những năm) đầu(?! tháng| năm| xuân| tiên)|thuở|xưa kia|ngày (?:trước|xưa)|trước (?:đây|kia|khi có|(?:đại )?dịch)|mọi năm|(?:những|các|mấy|nhiều|vài|(?:hơn )?chục) năm (?:về )?trước|(?:ở )?thời(?! (?:gian|điểm|tiết|vụ|hạn|sự|báo|cơ|kỳ))|thời kỳ (?:dịch|đầu|cao điểm)|khóa trước)`,
   `${OPENS}(?:khi|lúc|thời điểm)(?: vừa)? (?:được )?(?:thành lập|tái lập|chia tách|giải phóng)`,
+  `${OPENS}${BEFORE_MERGER}(?![^;]*${AFTER_MERGER})`,
   `${OPENS}(?:kỷ lục (?:cũ|trước đó)|(?:qua|theo)(?: kết quả)? rà soát đầu năm(?=,))`,
   `${OPENS}(?:bước vào|bắt tay vào) [^\\d]* xuất phát điểm`,
   '(?<!trong |cùng )(?:khi|lúc|ngày|dạo|hồi|hôm|thời(?: kỳ)?|năm) (?:ấy|đó)|bấy giờ',

@@ -2,6 +2,7 @@
 // figure that it only suspects. weights.json is generated; test/attribution/README.md has the data, the method and the accuracy.
 import { isProvince } from '../../../kernel/provinces.ts';
 import { type Guess, listGuesses } from '../chain/guesses.ts';
+import { isFormer } from '../lexicon/mergers.ts';
 import type { PlacedDrafts } from '../placed-drafts.ts';
 import type { DocumentPlace } from '../places/document-place.ts';
 import { findOpeningNeighbour } from '../places/unnamed-home.ts';
@@ -85,6 +86,7 @@ export function judgeOwners(placed: PlacedDrafts): DocumentPlace {
   if (sole !== undefined && sole !== subject && sole !== home && sole.role !== 'example')
     for (const count of placed.counted) count.place ??= sole.place.text;
   for (const { draft, ruled, owner, ofFirst } of judged) {
+    if (isFormer(draft.place)) continue;
     if (owner !== ruled) draft.place = owner === subject ? undefined : owner.place.text;
     else if (owner === subject && !isDefinite(subject) && ofFirst < DOUBTFUL)
       draft.place ??= subject.place.text;

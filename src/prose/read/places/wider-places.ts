@@ -2,6 +2,7 @@
 import { isBeyondCountry } from '../../../kernel/amount-limits.ts';
 import { isProvince } from '../../../kernel/provinces.ts';
 import { readNumber } from '../frame/outline.ts';
+import { YEAR_OF_MERGERS } from '../lexicon/mergers.ts';
 import type { Draft } from '../site.ts';
 import { FOREIGN_COUNTRY } from './foreign-markets.ts';
 import type { LocatedText } from './home.ts';
@@ -9,8 +10,6 @@ import type { Locality } from './localities.ts';
 
 const MERGER =
   /(?:sau|khi)(?: khi)?(?: [A-Za-zÀ-ỹ]+){0,3} (?:sáp nhập|hợp nhất)|^\W*(?:nhập lại|gộp lại)|hợp nhất xong/iu;
-/** The provinces were merged in the middle of this year. */
-const YEAR_OF_MERGERS = 2025;
 const MINISTRY = /^Theo [^.;]{0,60}(?:Bộ (?!Chỉ huy|Tư lệnh)\p{Lu}|Tổng cục)/u;
 const NATION = /^(?:cả nước|toàn quốc)$/iu;
 const CLOSER = /(?<![A-Za-zÀ-ỹ])(?:tỉnh|huyện|thành phố|địa bàn|địa phương)(?![A-Za-zÀ-ỹ])|TP/iu;

@@ -4,6 +4,7 @@ import { SECTOR_NAME } from '../lexicon/sectors.ts';
 import { holdsFigure, isDay, isNoFigure, isUnit, readCell } from './cells.ts';
 import { type Column, columnOf, isGenericHeader, kindIn, withoutFrame } from './heads.ts';
 import { isSeason } from './level-names.ts';
+import { settleMergerColumns } from './merged-units.ts';
 import { fold, isPlaceName, isProperName, isWhole, withoutOffice } from './name-kinds.ts';
 import { placeBareNames } from './places.ts';
 import type { Row } from './tables.ts';
@@ -165,7 +166,7 @@ export function settleColumns(headed: readonly Column[], rows: readonly Row[]): 
     if (namesAgain(settled, rows, c)) settled[c] = { ...settled[c]!, role: 'name' };
   const kindAt = settled.findIndex(({ role }, c) => role === 'other' && isWords(c) && isKindColumn(rows, c));
   if (kindAt >= 0) settled[kindAt] = { ...settled[kindAt]!, role: 'kind' };
-  return placeBareNames(settled);
+  return placeBareNames(settleMergerColumns(settled));
 }
 
 /** "Thu | Số tiền | Chi | Số tiền": words between figures under the same headers name the figures on their right. */

@@ -184,7 +184,7 @@ function nameOf(subject: string, column: Column, row: RowName): string {
   const isPlace = row.place !== undefined;
   // "Xã | Hộ nghèo": the column names the quantity, so the title is not needed.
   if (isPlace && part !== undefined && namesQuantity(part)) return `${part}: ${row.name}`;
-  if (place !== undefined) return `${subject}: ${place}`;
+  if (place !== undefined) return column.isHome ? subject : `${subject}: ${place}`;
   const isOfTitle = row.isTotal || fold(row.name) === 'tổng thu';
   if (isOfTitle && REVENUE_OF_LEVEL.test(part ?? '')) return part ?? subject;
   if (!isPlace && WHOLE_BUDGET.test(`${part}|${subject}`)) return subject;

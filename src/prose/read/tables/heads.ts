@@ -12,6 +12,7 @@ import {
   rateOf,
   withoutMovement,
 } from './level-names.ts';
+import { splitUnit } from './merged-units.ts';
 import { fold, isPlaceName, isWhole, namesQuantity } from './name-kinds.ts';
 import { type PeriodMention, periodIn } from './periods.ts';
 
@@ -70,6 +71,10 @@ export type Column = {
   /** Set where other columns measure the same subject in another way. */
   measure?: string;
   place?: string;
+  /** Of the unit that a merger formed: "Sau hợp nhất", "An Sơn (mới)". */
+  isMerged?: boolean;
+  /** That unit is the locality for which the table is read, so its name is no part of a measure's. */
+  isHome?: boolean;
   /** The names below it are those of places or bodies, with their level or without. */
   namesPlaces?: boolean;
   comparison?: Comparison;
@@ -288,8 +293,10 @@ export function columnOf(written: readonly string[]): Column {
   }
   if (levels.length === 1 && PLACES.test(text)) return { ...column, role: 'name', namesPlaces: true };
   if (levels.length === 1 && NAME.test(text) && !/\d{4}|giao/u.test(text)) return { ...column, role: 'name' };
-  const place = levels.map(placeIn).find((one) => one !== undefined);
-  const kind = levels
+  const split = levels.map(splitUnit);
+  const place = split.find((one) => one.place)?.place ?? levels.map(placeIn).find((one) => one !== undefined);
+  const kind = split
+    .map(({ rest }) => rest)
     .map((level) => (place === undefined ? level : level.replace(place, '')))
     .map((level) => kindIn(inFull(fold(level))))
     .findLast((one) => one !== undefined);
@@ -317,6 +324,7 @@ export function columnOf(written: readonly string[]): Column {
     ...(priceBasis === undefined ? {} : { priceBasis }),
     ...(part === undefined ? {} : { part }),
     ...(place === undefined ? {} : { place }),
+    ...(split.some(({ isMerged }) => isMerged) && { isMerged: true }),
   };
 }
 

@@ -18,6 +18,8 @@ export const isPlaceName = (text: string): boolean =>
   !SOCIETY.test(text) &&
   /^(?!NTM|VH|ĐBKK)[\p{Lu}\d]/u.test(text.slice(PLACE.exec(text)?.[0].length ?? text.length));
 
+export const withoutLevel = (place: string): string => place.replace(PLACE, '');
+
 const OFFICE_OF_PLACE = /^(?:UBND|Đảng (?:bộ|ủy|uỷ)) /u;
 /** "UBND xã An Hòa", in a list of communes, stands for that commune. */
 export function withoutOffice(name: string): string {
@@ -31,7 +33,7 @@ const NO_PLACE =
 export const isProperName = (text: string): boolean =>
   /^\p{Lu}\p{Ll}*(?:[\s-]\p{Lu}\p{Ll}*){1,3}$/u.test(text) && !NO_PLACE.test(text);
 const WHOLE =
-  /^(?:(?:(?:tổng(?: số| cộng)?|cộng|(?:bình quân |tính )?chung) )?toàn (?:(?:đảng bộ )?(?:huyện|tỉnh|xã|thành phố|thị xã|quận|phường)|đảng bộ|địa bàn|ngành|khu vực)|t\. ?số|tổng(?: số| cộng| chung| hợp)?|cộng|chung|cả (?:tỉnh|huyện|nước)|bình quân chung|(?:grand |sub-? ?)?totals?)$/iu;
+  /^(?:(?:(?:tổng(?: số| cộng)?|cộng|(?:bình quân |tính )?chung) )?toàn (?:(?:đảng bộ )?(?:huyện|tỉnh|xã|thành phố|thị xã|quận|phường)|đảng bộ|địa bàn|ngành|khu vực)|(?:tổng(?: số| cộng| hợp)?|cộng|chung) \d (?:tỉnh|xã|phường)(?: \(?cũ\)?)?|t\. ?số|tổng(?: số| cộng| chung| hợp)?|cộng|chung|cả (?:tỉnh|huyện|nước)|bình quân chung|(?:grand |sub-? ?)?totals?)$/iu;
 /** A column or row for all the others together. */
 export const isWhole = (text: string): boolean => WHOLE.test(text.trim().replace(/[:.]$/, ''));
 

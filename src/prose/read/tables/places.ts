@@ -28,7 +28,8 @@ export function placeBareNames(columns: readonly Column[]): Column[] {
   const areAllPlaces = values.every(
     (one) => bare.includes(one) || placed.includes(one) || isWhole(one.group || one.head),
   );
-  const isListed = areAllPlaces && bare.length + placed.length > 1;
+  const isListed =
+    (areAllPlaces || values.some(({ isMerged }) => isMerged)) && bare.length + placed.length > 1;
   const others = values.filter(({ head }) => levelIn(head) === undefined);
   const isCompared =
     comparesLevels(
