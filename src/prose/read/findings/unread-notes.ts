@@ -2,9 +2,11 @@
 import type { Finding } from '../../facts.ts';
 import { findNotes } from '../layout/notes.ts';
 import { mayLimit } from '../lexicon/limiting-notes.ts';
+import { AFTER_MERGER, MERGING, YEAR_OF_MERGERS } from '../lexicon/mergers.ts';
 import { readQualifier } from '../lexicon/qualifiers.ts';
 import { lowerFirst } from '../names/subject.ts';
-import { type Draft, isResult, type Prose } from '../site.ts';
+import { addsUpOverYears, isYearlyFlow } from '../refine/periods/years-of-work.ts';
+import { comparesWithPlan, type Draft, isResult, type Prose } from '../site.ts';
 import { unwrap } from '../text/clause.ts';
 
 /** "…, [là số cộng dồn của 4 năm]", "…. [Đây mới là kết quả của nửa đầu năm]". */
@@ -27,13 +29,33 @@ function listNotes(draft: Draft, prose: Prose): readonly string[] {
   return comment === undefined ? notes : [...notes, unwrap(comment)];
 }
 
+const SINCE_MERGER = new RegExp(
+  `^(?:(?:(?:kể )?từ )?${AFTER_MERGER}|(?:(?:kể )?từ|sau) (?:khi|ngày) (?:${MERGING}|thành lập|[^,.;]{0,50}chính quyền[^,.;]{0,15} (?:0?2|hai) cấp))[^,.;]{0,50}(?=, )`,
+  'iu',
+);
+const NAMES_YEAR = /(?:cả|trong|đầu) năm|năm (?:nay|\d{4})/iu;
+const DEED = / đã (?![^,;]*(?:có|còn|đạt|lên) )[^,;]*$/u;
+
+/** "[Sau sáp nhập], xã đã tạo việc làm cho 200 lao động" may count half a year. A rate or a stock holds at its end. */
+function findSinceMerger(draft: Draft, { text, sentences }: Prose): string | undefined {
+  if (draft.fromTable || draft.period !== String(YEAR_OF_MERGERS) || comparesWithPlan(draft))
+    return undefined;
+  const before = text.slice(sentences[draft.sentence]?.start, draft.at ?? draft.start);
+  const opening = SINCE_MERGER.exec(before)?.[0];
+  if (opening === undefined || NAMES_YEAR.test(before.slice(opening.length))) return undefined;
+  const isDone = !/[%/]/.test(draft.unit ?? '') && DEED.test(before);
+  return isDone || addsUpOverYears(draft) || isYearlyFlow(draft) ? unwrap(opening) : undefined;
+}
+
 /** Marks these results as doubtful. */
 export function questionNotes(drafts: readonly Draft[], prose: Prose): Finding[] {
   const findings = drafts.flatMap((draft): Finding[] => {
     if (!isResult(draft) || draft.period?.length !== 4 || draft.place || draft.countedTo) return [];
-    const note = listNotes(draft, prose).find(
-      (words) => mayLimit(words, Number(draft.period)) && !isInName(words, draft),
-    );
+    const note =
+      findSinceMerger(draft, prose) ??
+      listNotes(draft, prose).find(
+        (words) => mayLimit(words, Number(draft.period)) && !isInName(words, draft),
+      );
     if (note === undefined) return [];
     draft.hasUnreadNote = true;
     const message = `“${draft.indicator}” có ghi chú “${note}”. Xin kiểm tra đây có phải số của cả năm, trên toàn địa bàn không.`;

@@ -136,8 +136,11 @@ const yearSoFar = (
   return period?.startsWith(`${time.year}-`) === true && /l(?:ũy|uỹ) kế $/iu.test(before) ? period : null;
 };
 
-/** Other stretches count for their last month, so that they never stand for the year. */
 const PARTS_OF_YEAR: Record<string, string> = { '4-6': 'Q2', '7-9': 'Q3', '10-12': 'Q4', '7-12': 'H2' };
+
+/** Completes a year to a Period code. Other stretches count for their last month, so that they never stand for the year. */
+export const restOfStretch = (first: number, last: number): string =>
+  `-${PARTS_OF_YEAR[`${first}-${last}`] ?? String(last).padStart(2, '0')}`;
 
 /**
  * "từ 1/1/2021 đến [30/6/2023]", "từ 1/7 đến [30/9]": a stretch that is not counted from the start of its year. A year of
@@ -171,7 +174,7 @@ function stretchUntilNow(
     return null;
   if (!/từ (?:ngày |đầu )?$/iu.test(before) || !/^ (?:đến|tới) nay/u.test(text.slice(end, end + 8)))
     return null;
-  return `${year}-${PARTS_OF_YEAR[`${first}-${month}`] ?? String(month).padStart(2, '0')}`;
+  return `${year}${restOfStretch(first, month)}`;
 }
 
 function inOrder(cues: PeriodCue[]): PeriodCue[] {

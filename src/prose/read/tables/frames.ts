@@ -3,6 +3,7 @@ import { isResultKind } from '../../../kernel/measure-kinds.ts';
 import { isProvince } from '../../../kernel/provinces.ts';
 import type { FactKind } from '../../facts.ts';
 import type { PaperFrame } from '../frame/paper-frame.ts';
+import { restOfStretch } from '../frame/period-cues.ts';
 import type { Column } from './heads.ts';
 import { type PeriodMention, periodCode, runningTo } from './periods.ts';
 import type { Table } from './tables.ts';
@@ -144,6 +145,8 @@ function frameOf(column: Column, { title, columns }: Table, rows: RowsFrame, pap
       own.year !== above.year &&
       !SAME_PERIOD.test(column.head));
   const mention: PeriodMention = isSaid || isWholeYear ? { ...own, year } : { ...above, ...own, year };
+  if (own.since !== undefined && above.rest)
+    mention.rest = restOfStretch(own.since, orderOf({ rest: above.rest }));
   if (own.year !== undefined && own.toYear === undefined) delete mention.toYear;
   if (column.isPrior === true && own.year === undefined) mention.year = year - 1;
   if (column.isNext === true && own.year === undefined && title.kind !== 'target') mention.year = year + 1;

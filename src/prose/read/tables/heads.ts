@@ -14,7 +14,7 @@ import {
 } from './level-names.ts';
 import { splitUnit } from './merged-units.ts';
 import { fold, isPlaceName, isWhole, namesQuantity } from './name-kinds.ts';
-import { type PeriodMention, periodIn } from './periods.ts';
+import { type PeriodMention, periodIn, STRETCH } from './periods.ts';
 
 export type ColumnRole =
   | 'order'
@@ -169,6 +169,7 @@ export function countedIn(head: string): string | undefined {
 export const withoutFrame = (level: string): string =>
   level
     .replace(UNIT, ' ')
+    .replace(STRETCH, ' ')
     .replace(
       /(?:năm|kỳ) (?:(?:liền )?trước|liền kề|cũ|ngoái|báo cáo|hiện hành|nay|này|sau|tới)|(?<![\dA-Za-zÀ-ỹ])\d{1,2}T(?![A-Za-zÀ-ỹ])|(?<=^(?:KH|Ư?TH) ?)\d\d$|(?:theo )?giá (?:so sánh|cố định|hiện hành|thực tế)/giu,
       ' ',

@@ -1,8 +1,15 @@
 // The period in a column header, a table title or a sheet name, in the short forms used only in tables: "Quý I", "6
 // tháng", "KH2021", "T11", "Lũy kế đến 30/9".
+import { restOfStretch } from '../frame/period-cues.ts';
 
-/** `rest` completes a year to a Period code; '' is the whole year, undefined is unknown. */
-export type PeriodMention = { year?: number; toYear?: number; rest?: string };
+export type PeriodMention = {
+  year?: number;
+  toYear?: number;
+  /** Completes a year to a Period code; '' is the whole year, undefined is unknown. */
+  rest?: string;
+  /** The first month of a stretch "đến nay". Its `rest` assumes that it ends with the year. */
+  since?: number;
+};
 
 const ROMAN: Record<string, string> = { i: '1', ii: '2', iii: '3', iv: '4' };
 const YEAR = '(?:19|20)\\d\\d';
@@ -30,6 +37,26 @@ const restOfMonths = (months: number, last: boolean): string => {
   if (months === 3) return last ? '-Q4' : '-Q1';
   return `-${months}M`;
 };
+
+const DATE = String.raw`(?:(?:ngày )?(\d\d?)(?:[/.]| tháng )|(?:đầu |cuối )?tháng )(1[0-2]|0?[1-9])(?:(?:[/.]| năm )(${YEAR}))?(?![\d/])`;
+/** "từ 01/7 đến 31/12/2025", "(01/7 - 31/12)", "từ tháng 7 đến nay". */
+export const STRETCH = new RegExp(
+  `(?:(?:(?:kể|tính) )?từ |(?<=^|\\()(?=\\d\\d?/))${DATE} ?(?:-|đến|tới)(?: hết)? ?(?:nay|${DATE})`,
+  'iu',
+);
+
+/** A stretch that begins after January. A year of accounts that begins in the autumn before is none. */
+export function laterStretchIn(text: string): PeriodMention | undefined {
+  const [, day = 1, first = 1, year, lastDay = 31, last, lastYear = year] = STRETCH.exec(text) ?? [];
+  const [from, to] = [Number(first), Number(last ?? 12)];
+  const goesForward = from < to || (from === to && Number(day) < Number(lastDay));
+  if (from === 1 || !goesForward || (year !== undefined && year !== lastYear)) return undefined;
+  return {
+    ...(lastYear !== undefined && { year: Number(lastYear) }),
+    rest: restOfStretch(from, to),
+    ...(last === undefined && { since: from }),
+  };
+}
 
 function restOf(text: string): string | undefined {
   const quarter = QUARTER.exec(text)?.[1];
@@ -76,6 +103,7 @@ export function periodIn(words: string): PeriodMention {
   return {
     ...(year === undefined ? {} : { year: Number(year) }),
     ...(rest === undefined ? {} : { rest }),
+    ...laterStretchIn(text),
   };
 }
 

@@ -1,10 +1,14 @@
 // The period that the lines around a table give to it. They also date the table itself, the page and the documents
 // that they cite, and none of those dates is that of its figures.
-import { type PeriodMention, periodIn } from './periods.ts';
+import { laterStretchIn, type PeriodMention, periodIn, STRETCH } from './periods.ts';
 
 const DAY = String.raw`\d{1,2}(?:[/.-]\d{1,2}[/.-]|\s*tháng \d{1,2} năm )\d{2,4}`;
 /** "Số liệu đến ngày 20/9/2026", "từ 1/1 đến 30/6/2026". */
-const CUT_OFF = new RegExp(`(?:đến|hết)(?: hết)?(?: ngày)? (${DAY}|\\d{1,2}/\\d{1,2})(?!\\d)`, 'u');
+const CUT_OFF = new RegExp(`(?:đến|hết)(?: hết)?(?: ngày)? (${DAY}|\\d{1,2}/\\d{1,2})(?!\\d)`, 'gu');
+/** The months before a merger and those after it. */
+const JOINS_STRETCHES = / và từ /u;
+/** "Từ 1/7 đến nay, …" dates only its own sentence. */
+const OPENS_SENTENCE = new RegExp(`^${STRETCH.source}, `, 'u');
 const NOT_OF_FIGURES = new RegExp(
   [
     // days, also with a blank for the day, and the numbers of documents
@@ -48,7 +52,14 @@ function reportedIn(line: string): PeriodMention {
 
 /** The accounts of a year close in the January after it. */
 function cutOffIn(lines: readonly string[], titled: number | undefined): PeriodMention {
-  const day = lines.map((line) => CUT_OFF.exec(line)?.[1]).find(Boolean);
+  const stretch = lines
+    .filter((line) => !OPENS_SENTENCE.test(line))
+    .map(laterStretchIn)
+    .find(Boolean);
+  if (stretch !== undefined) return (stretch.year ?? titled) === (titled ?? stretch.year) ? stretch : {};
+  const day = lines
+    .map((line) => [...line.matchAll(CUT_OFF)].at(JOINS_STRETCHES.test(line) ? -1 : 0)?.[1])
+    .find(Boolean);
   const [, month, year = titled] = day?.match(/\d+/g)?.map(Number) ?? [];
   if (month === undefined || (titled !== undefined && year !== titled)) return {};
   return { ...periodIn(`${month} tháng`), ...(year !== undefined && year > 1900 && { year }) };
