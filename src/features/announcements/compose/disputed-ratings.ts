@@ -10,6 +10,7 @@ import { findUnusedFigure, measuredRows, type SnapshotContent } from '../../asse
 import { isForecast } from '../../document-figures/index.ts';
 import type { Block } from '../contract.ts';
 import { todo } from './blocks.ts';
+import { largeChangeReminders } from './large-changes.ts';
 import { cutOffOf, isJustAboveLimit, isJustBelowPlan } from './measures.ts';
 import { describeOutdatedGrowth } from './outdated-growth.ts';
 import { isNamesake, isSameWords } from './related-targets.ts';
@@ -138,4 +139,5 @@ const contradictedRatings = ({ rows, results }: SnapshotContent): Block[] =>
 export const disputedRatings = (snapshot: SnapshotContent): Block[] => [
   ...contradictedRatings(snapshot),
   ...measuredRows(snapshot.rows).flatMap(computedFromParts),
+  ...largeChangeReminders(snapshot),
 ];
