@@ -113,3 +113,49 @@ describe('a former unit in a sentence', () => {
     );
   });
 });
+
+describe('a former unit in the title of a table', () => {
+  const sheet = (above: string[], value: number) => [
+    ...above,
+    'Chỉ tiêu|ĐVT|Ước thực hiện năm 2025',
+    `Thu ngân sách|Tỷ đồng|${value}`,
+    '',
+  ];
+  const TITLE = 'KẾT QUẢ THỰC HIỆN CÁC CHỈ TIÊU NĂM 2025';
+
+  it.each([
+    [`${TITLE} CỦA XÃ YÊN LỘC (CŨ)`, 'xã Yên Lộc (cũ)'],
+    [`${TITLE} CỦA XÃ YÊN LỘC`, 'xã Yên Lộc'],
+    ['Kết quả năm 2025 của xã Sơn Hà (trước sáp nhập)', 'xã Sơn Hà (cũ)'],
+    ['Thu ngân sách xã Sơn Hà cũ năm 2025', 'xã Sơn Hà (cũ)'],
+    [`${TITLE}\nXã Sơn Hà (cũ)`, 'xã Sơn Hà (cũ)'],
+    [`Sơn Hà (cũ)\n${TITLE}`, 'Sơn Hà (cũ)'],
+  ])('owns the figures below “%s”', (title, place) => {
+    const lines = [...sheet([title], 210), ...sheet([`${TITLE} CỦA XÃ SƠN HÀ (SAU SÁP NHẬP)`], 550)];
+    expect(read(COMMUNE, lines)[0]?.place).toBe(place);
+    expect(ownValues(COMMUNE, lines)).toEqual(['550']);
+  });
+
+  it.each([
+    'CỦA XÃ SAU SÁP NHẬP',
+    'CỦA XÃ SƠN HÀ MỚI',
+    'CỦA XÃ ĐỀ RA',
+    'CỦA HUYỆN ỦY GIAO',
+    'CỦA XÃ THEO NGHỊ QUYẾT',
+    'CỦA XÃ SƠN HÀ (CŨ) VÀ XÃ YÊN LỘC (CŨ)',
+    'GỒM CẢ XÃ YÊN LỘC (CŨ)',
+    'SO VỚI XÃ SƠN HÀ (CŨ)',
+  ])('leaves the body the figures below “%s”', (ending) =>
+    expect(ownValues(COMMUNE, sheet([`${TITLE} ${ending}`], 550))).toEqual(['550']),
+  );
+
+  it.each([
+    `${TITLE} CỦA XÃ YÊN LỘC (CŨ)`,
+    'Kết quả năm 2025 của xã Yên Lộc (cũ)',
+    'Xã Yên Lộc (cũ)\nKết quả năm 2025',
+  ])('does not own the next sheet after “%s”', (title) => {
+    const text = [...sheet([title], 210), ...sheet([TITLE], 550)].join('\n').replaceAll('|', '\t');
+    const { place, measures } = readFacts(text, { home: COMMUNE });
+    expect(measures[1]?.place ?? place ?? 'xã Sơn Hà').toMatch(/Sơn Hà$/u);
+  });
+});

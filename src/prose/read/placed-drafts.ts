@@ -1,12 +1,13 @@
 // The stages from the drafts of a text to those of its figures, counts and tasks, with the places that the rules give them.
 
 import { dateByResults, dateCount } from './counts/periods.ts';
+import { isFormer } from './lexicon/mergers.ts';
 import { withoutRevisedEstimates } from './output/revised-estimates.ts';
 import { markRevisedResults } from './output/revised-results.ts';
 import { selectCounts, selectPublic } from './output/select.ts';
 import { withoutUnreported } from './output/unreported.ts';
 import { placeOfDocument } from './places/document-place.ts';
-import { withFormerUnits } from './places/former-units.ts';
+import { withFormerUnits, withoutFormerUnits } from './places/former-units.ts';
 import { withoutLandmarks } from './places/headline-landmarks.ts';
 import { parseHome, withoutAddressOfHome } from './places/home.ts';
 import { placeFigures } from './places/index.ts';
@@ -69,8 +70,10 @@ export function placeDrafts(drafted: DraftedProse, options: ReadOptions) {
     reported,
     home,
   );
+  // The sheet of a former unit has its own place, which is not that of the other sheets.
+  const hasFormerSheet = tables.some(({ title }) => isFormer(title.place));
   const about = placeOfDocument(
-    located,
+    hasFormerSheet ? withoutFormerUnits(located) : located,
     { fullText: normal.text, header, hasTables: tables.length > 0 },
     reported,
     home,

@@ -1,5 +1,5 @@
 // "Tỉnh An Sơn (cũ)" is a part of the province that has its name since a merger.
-import { asFormer, FORMER_MARK, MERGING } from '../lexicon/mergers.ts';
+import { asFormer, FORMER_MARK, isFormer, MERGING } from '../lexicon/mergers.ts';
 import type { LocatedText } from './home.ts';
 import type { Locality } from './localities.ts';
 
@@ -25,4 +25,9 @@ export function withFormerUnits(located: LocatedText): LocatedText {
   };
   const localities = located.localities.map((places, at) => places.map((place) => rename(place, at)));
   return { ...located, localities };
+}
+
+export function withoutFormerUnits(located: LocatedText): LocatedText {
+  const { localities } = withFormerUnits(located);
+  return { ...located, localities: localities.map((places) => places.filter(({ text }) => !isFormer(text))) };
 }

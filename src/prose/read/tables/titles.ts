@@ -5,6 +5,7 @@ import { kindIn, listedUnits, unitIn } from './heads.ts';
 import { isPlaceName, isProperName, namesQuantity } from './name-kinds.ts';
 import type { PeriodMention } from './periods.ts';
 import { titlePeriod } from './title-period.ts';
+import { findOwnerInTitle } from './title-place.ts';
 
 export type TableTitle = {
   /** The line nearest to the table, for a person to recognise it by. */
@@ -153,6 +154,8 @@ export function readTitle(lines: readonly string[], notes: readonly string[] = [
       title.kind = kind ?? 'actual';
     if (INDEX.test(line)) title.isIndex = true;
     title.isGrowth ||= GROWTH.test(line);
+    const owner = isAboveOffice ? undefined : findOwnerInTitle(line);
+    if (owner !== undefined) title.place ??= owner;
     if (
       title.place === undefined &&
       !isAboveOffice &&
