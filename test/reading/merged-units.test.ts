@@ -53,8 +53,11 @@ describe('columns of former units', () => {
   it('keeps the new communes of a province apart', () =>
     expect(ownValues(PROVINCE, table('Xã Sơn Hà (mới)|Xã Yên Lộc (mới)|Toàn tỉnh'))).toEqual(['550']));
 
-  it('does not take the months after a merger for the year', () => {
-    const measures = read(COMMUNE, table('Trước sáp nhập|Sau sáp nhập|Cả năm'));
+  it.each([
+    'Trước sáp nhập|Sau sáp nhập|Cả năm',
+    'Thực hiện trước sáp nhập|Thực hiện sau sáp nhập|Ước cả năm',
+  ])('takes only the last of “%s” for the year', (columns) => {
+    const measures = read(COMMUNE, table(columns));
     expect(measures.filter(({ indicator }) => indicator === 'Thu ngân sách')).toMatchObject([
       { value: '550' },
     ]);
@@ -96,6 +99,7 @@ describe('a former unit in a sentence', () => {
   describe.each([report, article])('%#', (write) => {
     it.each([
       'Tỉnh Ninh Bình (cũ) thu ngân sách đạt 210 tỷ đồng.',
+      'Tại tỉnh Ninh Bình (cũ), thu ngân sách đạt 210 tỷ đồng.',
       'Thu ngân sách của tỉnh Ninh Bình cũ đạt 210 tỷ đồng.',
       'Thu ngân sách của Ninh Bình (trước sáp nhập) đạt 210 tỷ đồng.',
       'Trước sáp nhập, thu ngân sách của tỉnh đạt 210 tỷ đồng.',
@@ -105,6 +109,9 @@ describe('a former unit in a sentence', () => {
 
     it.each([
       'Tỉnh Ninh Bình (mới) thu ngân sách đạt 550 tỷ đồng.',
+      'Trước sáp nhập, đời sống còn khó khăn. Thu ngân sách đạt 550 tỷ đồng.',
+      'Trước sáp nhập, tỉnh thu ngân sách 210 tỷ đồng; sau sáp nhập, thu ngân sách của tỉnh đạt 550 tỷ đồng.',
+      'Đã sửa xong trụ sở tỉnh Ninh Bình (cũ), giải ngân vốn đầu tư công đạt 550 tỷ đồng.',
       'Tỉnh Ninh Bình cũng thu ngân sách đạt 550 tỷ đồng.',
       'Thu ngân sách đạt 550 tỷ đồng, trong đó tỉnh Ninh Bình (cũ) 210 tỷ đồng, tỉnh Hà Nam (cũ) 340 tỷ đồng.',
       'Hợp nhất từ tỉnh Hà Nam (cũ) và tỉnh Ninh Bình (cũ), tỉnh thu ngân sách đạt 550 tỷ đồng.',

@@ -16,7 +16,7 @@ const OPENS = '(?<=^|[.;“"] ?|nếu như |còn nhớ |, trong khi )';
 const FORMER_TIME = phrasesOf(
   `${OPENS}(?:(?:khi|lúc|thời điểm|ngày|hồi) (?:mới|còn|chưa|bắt (?:đầu|tay))|(?:(?:những )?(?:ngày|buổi)|những năm) đầu(?! tháng| năm| xuân| tiên)|thuở|xưa kia|ngày (?:trước|xưa)|trước (?:đây|kia|khi có|(?:đại )?dịch)|mọi năm|(?:những|các|mấy|nhiều|vài|(?:hơn )?chục) năm (?:về )?trước|(?:ở )?thời(?! (?:gian|điểm|tiết|vụ|hạn|sự|báo|cơ|kỳ))|thời kỳ (?:dịch|đầu|cao điểm)|khóa trước)`,
   `${OPENS}(?:khi|lúc|thời điểm)(?: vừa)? (?:được )?(?:thành lập|tái lập|chia tách|giải phóng)`,
-  `${OPENS}${BEFORE_MERGER}(?![^;]*${AFTER_MERGER})`,
+  `${OPENS}${BEFORE_MERGER}(?!.*(?:${AFTER_MERGER}|\\. ))`,
   `${OPENS}(?:kỷ lục (?:cũ|trước đó)|(?:qua|theo)(?: kết quả)? rà soát đầu năm(?=,))`,
   `${OPENS}(?:bước vào|bắt tay vào) [^\\d]* xuất phát điểm`,
   '(?<!trong |cùng )(?:khi|lúc|ngày|dạo|hồi|hôm|thời(?: kỳ)?|năm) (?:ấy|đó)|bấy giờ',

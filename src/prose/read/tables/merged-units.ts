@@ -17,7 +17,6 @@ const LEVEL = '(?:tỉnh|thành phố|huyện|xã|phường)';
 const FORMER = new RegExp(`^(.+?)${FORMER_MARK}$`, 'iu');
 const MERGED = new RegExp(`^(.+?)${MERGED_MARK}$`, 'iu');
 const UNNAMED = new RegExp(`^(?:toàn )?(?:${LEVEL}|địa bàn|địa giới)$`, 'iu');
-const ENDS_BEFORE_MERGER = new RegExp(`(?:^| )\\(?${BEFORE_MERGER}\\)?$`, 'iu');
 /** "[Thực hiện năm 2024] (tỉnh An Sơn cũ)", "[Năm 2024] của An Sơn (cũ)". */
 const FRAMED = /^(.+?) (?:\((?:của )?([^()]{6,}(?:\([^()]+\))?)\)|của (.+))$/u;
 const AFTER_FRAME = /^((?:.* )?(?:\d{4}|thực hiện|kế hoạch|TH|KH))(?: -)? (.+)$/iu;
@@ -63,27 +62,28 @@ export function splitUnit(level: string): Split {
   return { rest: level };
 }
 
-const isOfMonths = ({ period }: Column): boolean => Boolean(period.rest);
+const ENDS_WITH_TIME = new RegExp(`(?:^| )\\(?(?:(${BEFORE_MERGER})|(${AFTER_MERGER}))\\)?$`, 'iu');
+
+const isBesideYear = (column: Column, columns: readonly Column[]): boolean =>
+  column.period.rest === undefined &&
+  columns.some(
+    ({ group, kind, period }) =>
+      group === column.group &&
+      (kind === 'target') === (column.kind === 'target') &&
+      period.rest === '' &&
+      period.year === column.period.year,
+  );
 
 /** "Trước sáp nhập" and "Sau sáp nhập" are territories, unless they have dates or stand beside the whole year. */
 export function settleMergerColumns(columns: readonly Column[]): Column[] {
   return columns.map((column) => {
-    const isBefore = ENDS_BEFORE_MERGER.test(column.head);
-    if (column.role !== 'value' || column.place !== undefined || !(isBefore || column.isMerged))
-      return column;
+    const [, before, time = before] = ENDS_WITH_TIME.exec(column.head) ?? [];
+    if (column.role !== 'value' || column.place !== undefined || !(time || column.isMerged)) return column;
     const { part, ...rest } = column;
-    const hasYear = columns.some(
-      (one) =>
-        one !== column &&
-        one.group === column.group &&
-        one.period.rest === '' &&
-        column.period.rest === undefined &&
-        one.period.year === column.period.year,
-    );
-    if (hasYear || isOfMonths(column)) return { ...column, isMerged: false };
-    const isOnlyMark = part === undefined || WHOLE.test(part) || ENDS_BEFORE_MERGER.exec(part)?.index === 0;
-    if (!isOnlyMark) return column;
-    return isBefore ? { ...rest, place: asFormer('địa bàn') } : rest;
+    if (column.period.rest) return { ...column, isMerged: false };
+    if (isBesideYear(column, columns)) return { ...column, isMerged: false, part: part ?? time };
+    if (part !== undefined && !WHOLE.test(part) && ENDS_WITH_TIME.exec(part)?.index !== 0) return column;
+    return before ? { ...rest, place: asFormer('địa bàn') } : rest;
   });
 }
 
