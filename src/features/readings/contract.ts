@@ -107,6 +107,8 @@ export const ReadingHeader = z.object({
   adjustsTargets: z.literal(true).optional(),
   /** The period of those targets; `period` can be the year before, which a resolution reviews first. */
   targetPeriod: PeriodCode.nullish(),
+  /** Set for a separate annex with a resolution's targets. The type, number and date above are those of the resolution. */
+  annexOf: z.object({ symbol: z.string().nullable() }).optional(),
   /** The whole years for which it states results. */
   reviewedYears: z.array(z.number().int()).optional(),
 });

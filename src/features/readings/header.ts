@@ -11,6 +11,7 @@ import {
 import { fold } from '../../kernel/folding.ts';
 import { isPlanKind, isResultKind } from '../../kernel/measure-kinds.ts';
 import type { Facts } from '../../prose/facts.ts';
+import { findAnnexLine } from './annex-line.ts';
 import type { ReadingHeader, ReviewFact } from './contract.ts';
 import { findHeadline } from './headline.ts';
 
@@ -60,8 +61,43 @@ export const suggestHeader = (
     ...(targets.filter(({ isAdjusted }) => isAdjusted).length * 2 > targets.length && {
       adjustsTargets: true,
     }),
-    targetPeriod: type === 'nghi_quyet' || setsTargets ? commonPeriod(targets) : null,
+    targetPeriod:
+      type === 'nghi_quyet' || setsTargets
+        ? (commonPeriod(targets) ?? plannedInTitle(title, issuedOn))
+        : null,
     reviewedYears: listReviewedYears(facts),
+    ...inheritFromResolution(facts, text, title),
+  };
+};
+
+/** The last year of "về kết quả năm 2025, nhiệm vụ năm 2026", but not the horizon of "đến năm 2030". */
+const plannedInTitle = (title: string, issuedOn: string | null): string | null => {
+  const years = [...title.matchAll(/(?<!(?:đến|nhìn) )năm (20\d\d)(?! ?[-–] ?20)/giu)].map(
+    ([, year]) => year ?? '',
+  );
+  const isNear = (year: string) => !issuedOn || [0, 1].includes(Number(year) - Number(issuedOn.slice(0, 4)));
+  return years.findLast(isNear) ?? null;
+};
+
+/** An annex with plans of a period that it does not report on sets the targets of the resolution that it cites. */
+const inheritFromResolution = (facts: Facts, text: string, title: string): Partial<Header> => {
+  const line = findAnnexLine(facts, text);
+  if (!line || startsWithType(line.words) !== 'nghi_quyet') return {};
+  const { issuedOn } = line;
+  const reported = new Set(facts.measures.filter(isResult).map(({ period }) => period));
+  const plans = facts.measures.filter((one) => !isResult(one) && !reported.has(one.period));
+  if (plans.length === 0) return {};
+  const year = plannedInTitle(title, issuedOn);
+  const titled = plans.filter(({ period }) => year && period?.startsWith(year));
+  const [symbol = null, partyNumber] = SYMBOL.exec(line.words)?.map((one) => one?.replace(/\s+/g, '')) ?? [];
+  return {
+    type: 'nghi_quyet',
+    // A number of the state cannot be registered without its year.
+    symbol: issuedOn || partyNumber ? symbol : null,
+    ...(issuedOn && { issuedOn }),
+    annexOf: { symbol },
+    setsTargets: true,
+    targetPeriod: commonPeriod(titled.length ? titled : plans) ?? year,
   };
 };
 

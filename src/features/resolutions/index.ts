@@ -15,5 +15,5 @@ export { amendPlans } from './verbs/amend-plans.ts';
 export { amendResolution } from './verbs/amend-resolution.ts';
 export { combineTargets } from './verbs/compound-targets.ts';
 export { createResolution, deleteResolution, getResolution } from './verbs/resolutions.ts';
-export { addTarget, shareTarget } from './verbs/targets.ts';
+export { addTarget, removeTarget, shareTarget } from './verbs/targets.ts';
 export { updateResolution } from './verbs/update-resolution.ts';

@@ -23,6 +23,7 @@ export const listCurrentReadings = async (db: Kysely<Database>, documentId: stri
   const rows = await db
     .selectFrom('reading')
     .select(['id', 'status', 'file_id as fileId', 'file_name as fileName'])
+    .select(sql<boolean>`reading.facts -> 'header' -> 'annexOf' is not null`.as('isAnnex'))
     .where('document_id', '=', documentId)
     .where('status', 'in', ['draft', 'saved'])
     .orderBy('id')

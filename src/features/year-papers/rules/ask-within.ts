@@ -101,15 +101,18 @@ const chooseOne = (figures: readonly Figure[]) =>
     decisions: figures.map((one) => (one === chosen ? accept(one) : setApart(one))),
   }));
 
-export const askTwoPlans = (papers: Papers, paper: Paper): Drafted[] => {
-  const plans = paper.figures.filter((one) => isPlan(one) && one.subject && one.fact.value);
+/** `setting`: the files under review that set the targets. */
+export const askTwoPlans = (papers: Papers, setting: readonly Paper[]): Drafted[] => {
+  const plans = setting
+    .flatMap(({ figures }) => figures)
+    .filter((one) => isPlan(one) && one.subject && one.fact.value);
   const bySubject = Map.groupBy(plans, ({ subject, period }) => `${subject} ${period.code}`);
   return [...bySubject.values()].flatMap((levels) => {
     const first = firstOf(levels);
     const figures = [first, ...levels.filter((one) => isSameFigure(first.fact, one.fact) === false)];
     if (figures.length < 2) return [];
     const question = {
-      id: `plans-${paper.id}-${first.fact.id}`,
+      id: `plans-${first.readingId}-${first.fact.id}`,
       kind: 'two_plans' as const,
       figures,
       answers: chooseOne(figures),

@@ -63,7 +63,7 @@ export const columnOfRow = (row: ScorecardRow): Column => ({
 });
 
 /** One column for each subject; several levels of one target stay together. */
-export const columnsOfPaper = (paper: Paper): Column[] => {
+export const columnsOfPaper = (paper: Pick<Paper, 'figures'>): Column[] => {
   const plans = paper.figures.filter((one) => isPlan(one) && one.subject && one.state.status !== 'left_out');
   return [...Map.groupBy(plans, (one) => one.subject ?? '')].map(([id, levels]) => {
     const chosen = levels.find(isInPlay) ?? firstOf(levels);

@@ -97,19 +97,29 @@ const totalsOf = ({ facts, header }: Reading, year: number): number[] =>
 export const countTargets = (figures: number, combined: readonly CompoundItem[]): number =>
   combined.reduce((total, { parts }) => total - parts + 1, figures);
 
-/** `readings`: the documents on the body itself. */
+/** The items are those of `listing`, one of the files of `setting`. `readings`: the documents on the body itself. */
 export const proposeCounting = (
-  setting: Paper,
+  listing: Paper,
+  setting: readonly Paper[],
   readings: readonly Reading[],
   { year, held }: { year: number; held: ReadonlySet<string> },
 ): Counting => {
-  const items = listItems(setting, held);
+  const earlier = new Set(
+    setting
+      .slice(0, setting.indexOf(listing))
+      .flatMap(({ figures }) => figures.filter(isPlan).map(({ subject }) => subject)),
+  );
+  const items = listItems(
+    { ...listing, figures: listing.figures.filter(({ subject }) => !earlier.has(subject)) },
+    held,
+  );
+  const columns = columnsOfPaper({ figures: setting.flatMap(({ figures }) => figures) });
   const totals = readings.flatMap((reading) => totalsOf(reading, year));
   // Smaller totals are those of single areas.
   const statedTotal = totals.length ? Math.max(...totals) : null;
   return {
     items,
     statedTotal,
-    isProposed: statedTotal === countTargets(columnsOfPaper(setting).length, items),
+    isProposed: statedTotal === countTargets(columns.length, items),
   };
 };

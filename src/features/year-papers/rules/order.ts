@@ -3,7 +3,7 @@ import { localDay } from '../../../kernel/format.ts';
 import { daysOf, parsePeriod } from '../../../kernel/period.ts';
 import type { Dated } from './years.ts';
 
-type Filed = Dated & { setsTargets: boolean; fileName: string };
+type Filed = Dated & { setsTargets: boolean; fileName: string; part?: number | undefined; isAnnex?: boolean };
 
 /** The date of issue; without one, the last day of the reported period. */
 const dayOf = ({ period, issuedOn, startedAt }: Dated): string => {
@@ -25,7 +25,7 @@ const listNumbered = (papers: readonly Filed[]): Filed[] => {
   return days.length >= FEWEST_NUMBERED && days.every((day, i) => day >= (days[i - 1] ?? '')) ? numbered : [];
 };
 
-/** The document that sets the targets first, then by date. A numbered file without a date keeps its place. */
+/** The files that set the targets first, then by date, a text before its annexes. A numbered file without a date keeps its place. */
 export const inOrder = <T extends Filed>(papers: readonly T[]): T[] => {
   const numbered = listNumbered(papers);
   const estimateDay = (paper: Filed): string => {
@@ -40,7 +40,9 @@ export const inOrder = <T extends Filed>(papers: readonly T[]): T[] => {
     .sort(
       (a, b) =>
         Number(b.paper.setsTargets) - Number(a.paper.setsTargets) ||
+        (a.paper.part ?? 0) - (b.paper.part ?? 0) ||
         a.day.localeCompare(b.day) ||
+        Number(a.paper.isAnnex ?? false) - Number(b.paper.isAnnex ?? false) ||
         a.number - b.number ||
         a.paper.startedAt.localeCompare(b.paper.startedAt),
     )

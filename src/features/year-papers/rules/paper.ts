@@ -50,6 +50,8 @@ export type Paper = {
   documentId: string | null;
   registered?: Registered | undefined;
   setsTargets: boolean;
+  /** Its position among the files that set the targets. */
+  part?: number | undefined;
   /** A later version of the document that set the targets. */
   correctsTargets?: boolean;
   /** It names neither its period nor its date. */

@@ -87,7 +87,7 @@ export const askQuestions = (
   take(drafts.map((paper) => askYear(byId, paper)));
   const setting = drafts.filter(({ setsTargets }) => setsTargets);
   take(setting.flatMap((paper) => askListed(byId, paper)));
-  take(setting.flatMap((paper) => askTwoPlans(byId, paper)));
+  take(askTwoPlans(byId, setting));
   take(
     drafts.flatMap((paper) =>
       paper.figures.some(isFree) ? paper.findings.map((finding) => askFinding(byId, paper, finding)) : [],

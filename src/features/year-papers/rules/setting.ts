@@ -1,7 +1,7 @@
 // Which of the documents under review becomes the year's resolution. An office also holds those of the level above, of
 // the council beside its committee, and on single subjects.
-import { isPlanKind } from '../../../kernel/measure-kinds.ts';
 import type { Reading } from './paper.ts';
+import { countPlans, findLongestList, groupParts, isAllocation, type Parts } from './parts.ts';
 import { yearOfPaper } from './years.ts';
 
 /** The end of the number: "05-NQ/HU", "45/NQ-HĐND". */
@@ -22,29 +22,33 @@ const isCandidate = ({ status, documentId, header, startedAt }: Reading, year: n
   return type === 'nghi_quyet' ? !adjustsTargets : setsTargets;
 };
 
-const hasEnoughPlans = ({ facts }: Reading): boolean =>
-  facts.filter((fact) => fact.kind === 'measure' && isPlanKind(fact.measureKind)).length >= FEWEST_OF_YEAR;
+const hasEnoughPlans = (parts: Parts): boolean =>
+  parts.reduce((sum, one) => sum + countPlans(one), 0) >= FEWEST_OF_YEAR;
 
 /** What speaks for a document, the weightiest first. */
-const meritsOf = (reading: Reading, { kind, isElsewhere }: Body): boolean[] => {
-  const { type, symbol, adjustsTargets } = reading.header;
+const meritsOf = (parts: Parts, { kind, isElsewhere }: Body): boolean[] => {
+  const [first] = parts;
+  const { type, symbol, adjustsTargets } = first.header;
   return [
-    !isElsewhere(reading),
+    !isElsewhere(first),
     !adjustsTargets,
-    hasEnoughPlans(reading),
+    hasEnoughPlans(parts),
+    !isAllocation(findLongestList(parts)),
     type === 'nghi_quyet',
     ISSUERS[kind]?.test(symbol ?? '') ?? false,
   ];
 };
 
-const rankOf = (reading: Reading, body: Body): string => meritsOf(reading, body).map(Number).join('');
+const rankOf = (parts: Parts, body: Body): string => meritsOf(parts, body).map(Number).join('');
 
-/** Of equal ones, the first. */
-export const findSetting = (readings: readonly Reading[], year: number, body: Body): Reading | undefined =>
-  readings
-    .filter((reading) => isCandidate(reading, year))
-    .map((reading) => ({ reading, rank: rankOf(reading, body) }))
-    .sort((a, b) => b.rank.localeCompare(a.rank))[0]?.reading;
+/** The best first; of equal ones, the first. */
+const listCandidates = (readings: readonly Reading[], year: number, body: Body): Parts[] =>
+  groupParts(readings.filter((reading) => isCandidate(reading, year))).sort((a, b) =>
+    rankOf(b, body).localeCompare(rankOf(a, body)),
+  );
+
+export const findSetting = (readings: readonly Reading[], year: number, body: Body): Parts | undefined =>
+  listCandidates(readings, year, body)[0];
 
 /** The end of a central body's number: "40-NQ/TW", "01/NQ-CP". Such a document often names no place. */
 const CENTRAL_SYMBOL = /[/-](?:TW|CP|TTg)$/u;
@@ -53,21 +57,21 @@ const CENTRAL_ISSUER = /trung ương|bộ chính trị|ban bí thư|chính phủ
 const WHOLE_YEAR =
   /kinh tế\P{L}+xã hội|(?:nhiệm vụ|chỉ tiêu|giải pháp|công tác)(?: trọng tâm| chủ yếu| chính trị)* năm/iu;
 
-const isOwnAndGeneral = (reading: Reading, { isElsewhere }: Body): boolean => {
+const isOwnAndGeneral = (parts: Parts, { isElsewhere }: Body): boolean => {
+  const [reading] = parts;
   const { symbol, issuer, title, adjustsTargets } = reading.header;
   const isCentral = CENTRAL_SYMBOL.test(symbol ?? '') || CENTRAL_ISSUER.test(issuer ?? '');
-  const isTopical = !hasEnoughPlans(reading) || (/(?:^| )về /iu.test(title) && !WHOLE_YEAR.test(title));
+  const isTopical = !hasEnoughPlans(parts) || (/(?:^| )về /iu.test(title) && !WHOLE_YEAR.test(title));
   return !isElsewhere(reading) && !isCentral && !isTopical && !adjustsTargets;
 };
 
 /** The document under review that would have been chosen instead of the saved `setting`, had they arrived together. */
 export const findRivalSetting = (
   readings: readonly Reading[],
-  setting: Reading,
+  setting: Parts,
   year: number,
   body: Body,
-): Reading | undefined => {
-  const general = readings.filter((reading) => isOwnAndGeneral(reading, body));
-  const best = findSetting(general, year, body);
+): Parts | undefined => {
+  const best = listCandidates(readings, year, body).find((parts) => isOwnAndGeneral(parts, body));
   return best && rankOf(best, body) > rankOf(setting, body) ? best : undefined;
 };

@@ -116,9 +116,12 @@ export const totalOf = (lines: readonly YearPaper[]): YearPapers['total'] => {
   const drafts = lines.filter(({ status }) => status === 'draft');
   const sum = (of: (counts: YearPaper['counts']) => number) =>
     drafts.reduce((total, { counts }) => total + of(counts), 0);
+  const targetsOf = (some: readonly YearPaper[]) =>
+    new Set(some.flatMap(({ targetColumns = [] }) => targetColumns));
   return {
     drafts: drafts.length,
-    targets: sum(({ targets }) => targets),
+    // The text of a resolution and its annex can state the same target.
+    targets: targetsOf(drafts).difference(targetsOf(lines.filter(({ status }) => status === 'saved'))).size,
     figures: sum(({ part, full, other }) => part + full + other),
     waiting: sum(({ waiting }) => waiting),
   };

@@ -4,7 +4,7 @@ import type { Replaced } from '../../readings/contract.ts';
 import type { Registered } from '../contract.ts';
 import type { Column } from './columns.ts';
 
-type Numbered = { registered?: Registered | undefined };
+type Numbered = { registered?: Pick<Registered, 'documentId' | 'savedAs'> | undefined };
 
 /** Nothing of it is compared or saved until the user states whether it is a new version or an annex. */
 export const waitsForSavedAs = ({ registered }: Numbered): boolean => registered?.savedAs === null;

@@ -3,9 +3,12 @@ import { listFigures } from '../../document-figures/index.ts';
 import { findDocumentByNumber, SEES_ALL } from '../../documents/index.ts';
 import { findSavedAs, listCurrentReadings } from '../../readings/index.ts';
 import type { Registered } from '../contract.ts';
-import type { Reading } from '../rules.ts';
+import { isAnnex, type Reading } from '../rules.ts';
 
-/** The registered document that has the number of a reading under review. One without figures needs no answer. */
+/**
+ * The registered document that has the number of a reading under review. One without figures needs no answer, nor does
+ * the first annex of a text, or the text of an annex.
+ */
 export const findRegistered = async (ctx: Context, reading: Reading): Promise<Registered | undefined> => {
   if (reading.status !== 'draft' || reading.documentId) return undefined;
   const { type, symbol, issuer, issuedOn, title } = reading.header;
@@ -18,6 +21,8 @@ export const findRegistered = async (ctx: Context, reading: Reading): Promise<Re
   const document = { documentId: found.id, symbol: found.symbol };
   if (figures.length === 0) return { ...document, fileNames: [] };
   const readings = await listCurrentReadings(ctx.db, found.id);
+  if (readings.length > 0 && readings.every((one) => one.isAnnex !== isAnnex(reading)))
+    return { ...document, fileNames: [] };
   const fileNames = [...new Set(readings.map(({ fileName }) => fileName))];
   return { ...document, fileNames, savedAs: findSavedAs(reading.decisions) };
 };

@@ -1,20 +1,16 @@
 // Finds a document under review that fits better as the year's resolution than the one that set its targets.
+import { mustGet } from '../../../kernel/must-get.ts';
 import type { Context } from '../../../store/context.ts';
 import type { YearPapers } from '../contract.ts';
 import { getBodyKind } from '../queries.ts';
-import { findRivalSetting, isInPlay, isPlan, type Reading } from '../rules.ts';
+import { findLongestList, findRivalSetting, isInPlay, isPlan, type Parts, type Reading } from '../rules.ts';
 import type { LoadedPaper } from './load-papers.ts';
 
-const toNamed = ({ id, title, reading }: LoadedPaper, targets: number) => ({
-  readingId: id,
-  title,
-  symbol: reading.header.symbol,
-  targets,
-});
-
 /** Its new indicators do not exist yet, so a target that is stated twice is recognized by its name. */
-const countListed = ({ figures }: LoadedPaper): number => {
-  const listed = figures.filter((one) => isPlan(one) && isInPlay(one) && one.isOwn && !one.fact.isInTasks);
+const countListed = (papers: readonly LoadedPaper[]): number => {
+  const listed = papers
+    .flatMap(({ figures }) => figures)
+    .filter((one) => isPlan(one) && isInPlay(one) && one.isOwn && !one.fact.isInTasks);
   return new Set(listed.map(({ subject, fact }) => subject ?? `${fact.indicator} ${fact.unit}`)).size;
 };
 
@@ -24,18 +20,29 @@ export const findRivalResolution = async (
   papers: readonly LoadedPaper[],
   { year, targetCount }: { year: number; targetCount: number },
 ): Promise<YearPapers['rivalResolution']> => {
-  const current = papers.find(({ setsTargets, status }) => setsTargets && status === 'saved');
-  if (!current) return undefined;
-  const paperOf = (reading: Reading | undefined) => papers.find((one) => one.reading === reading);
-  const proposed = paperOf(
-    findRivalSetting(
-      papers.map(({ reading }) => reading),
-      current.reading,
-      year,
-      { kind: await getBodyKind(ctx), isElsewhere: (one) => Boolean(paperOf(one)?.place) },
-    ),
+  const [first, ...others] = papers.flatMap((one) =>
+    one.setsTargets && one.status === 'saved' ? one.reading : [],
   );
+  if (!first) return undefined;
+  const current: Parts = [first, ...others];
+  const byId = new Map(papers.map((one) => [one.id, one]));
+  const paperOf = ({ id }: Reading) => mustGet(byId, id);
+  const proposed = findRivalSetting(
+    papers.map(({ reading }) => reading),
+    current,
+    year,
+    { kind: await getBodyKind(ctx), isElsewhere: (one) => Boolean(paperOf(one).place) },
+  );
+  const toNamed = (parts: Parts, targets: number) => ({
+    readingId: findLongestList(parts).id,
+    title: paperOf(parts[0]).title,
+    symbol: parts[0].header.symbol,
+    targets,
+  });
   return (
-    proposed && { current: toNamed(current, targetCount), proposed: toNamed(proposed, countListed(proposed)) }
+    proposed && {
+      current: toNamed(current, targetCount),
+      proposed: toNamed(proposed, countListed(proposed.map(paperOf))),
+    }
   );
 };

@@ -36,21 +36,25 @@ import {
   findMainFrame,
   findSetting,
   findVersion,
+  isAnnex,
   isPlan,
   isPossibleTarget,
   isUndated,
+  keyOf,
   listAdded,
   listOfVersion,
+  listParts,
   listToReplace,
   type Paper,
   type Reading,
   withCorrections,
 } from '../rules.ts';
 import { findRegistered } from './find-registered.ts';
-import { matchTargets } from './match-targets.ts';
+import { matchTargets, type NewTarget } from './match-targets.ts';
 
 export type LoadedPaper = Paper & { reading: Reading };
 type TargetMatcher = ReturnType<typeof matchTargets>;
+type Opened = Reading & { numbered: Registered | undefined };
 type Unit = { id: string; name: string };
 
 /** The indicator selected by the user or suggested; for a target also the one that will be created for it. */
@@ -181,7 +185,7 @@ const openReading = async (ctx: Context, { id, status }: PaperHead): Promise<Rea
 
 /** Leaves out the waiting part of a document that a new version will replace, which saving discards. */
 const openReadings = async (ctx: Context, heads: readonly PaperHead[]) => {
-  const opened: (Reading & { numbered: Registered | undefined })[] = [];
+  const opened: Opened[] = [];
   for (const head of heads) {
     const reading = await openReading(ctx, head);
     opened.push({ ...reading, numbered: await findRegistered(ctx, reading) });
@@ -199,11 +203,47 @@ const openReadings = async (ctx: Context, heads: readonly PaperHead[]) => {
 
 type Known = { year: number; resolution: { id: string; status: 'draft' | 'adopted' } | null };
 
-/** Whether the reading contains the targets that were still pending when the rest of their resolution was saved. */
-const continues = (reading: Reading, setting: Reading | undefined, { resolution }: Known): boolean =>
-  (reading.status === 'saved' || resolution?.status === 'draft') &&
-  reading.documentId !== null &&
-  reading.documentId === setting?.documentId;
+/**
+ * The files of the saved resolution. While it is a draft, also those with more of its targets: the part that waited for
+ * an answer, or an annex or text that arrived later.
+ */
+const listSavedParts = (
+  readings: readonly Opened[],
+  setting: Reading | undefined,
+  isDraft: boolean,
+): Reading[] => {
+  if (!setting) return [];
+  const joins = ({ numbered, ...reading }: Opened) =>
+    numbered?.documentId === setting.documentId &&
+    numbered.savedAs !== 'version' &&
+    (isAnnex(reading) || isAnnex(setting));
+  const files = readings.filter(
+    (one) => (one.status === 'saved' || isDraft) && (one.documentId === setting.documentId || joins(one)),
+  );
+  return [...new Set([setting, ...listParts(files)])];
+};
+
+/** The subjects of the plans of the files that set the targets. As in saving, each file can repeat those before it. */
+const listNewTargets = (
+  parts: readonly Reading[],
+  figures: ReadonlyMap<string, Figure[]>,
+  ownPlace: string,
+) => {
+  const subjects = new Map<string, string | null>();
+  const targets: NewTarget[] = [];
+  for (const reading of parts.filter(({ status }) => status === 'draft')) {
+    const plans = mustGet(figures, reading.id).filter(isPlan);
+    const earlier = new Set<string | null>(targets.map(({ subject }) => subject));
+    const matched = earlier.size ? withSubjects(reading, plans, matchTargets(targets, ownPlace)) : plans;
+    for (const figure of matched) {
+      const isRepeat = !figure.fact.isInTasks && earlier.has(figure.subject);
+      const subject = isRepeat ? figure.subject : targetOf(reading, figure);
+      subjects.set(keyOf(figure), subject);
+      if (subject && !isRepeat) targets.push({ subject, wanted: wantedOf(figure.fact) });
+    }
+  }
+  return { subjects, targets };
+};
 
 type SideFinder = Awaited<ReturnType<typeof openSides>>;
 
@@ -222,27 +262,20 @@ export const loadPapers = async (
   const { resolution } = known;
   const otherPlaceOf = ({ header }: Reading) => unitOfFigure(placeOfPaper(header, units), root, units).place;
   const firstVersionId = resolution && (await getFirstVersionId(ctx.db, resolution.id));
-  const setting = resolution
-    ? readings.find(({ result }) => result?.resolutionId === firstVersionId)
-    : findSetting(readings, known.year, {
-        kind: await getBodyKind(ctx),
-        isElsewhere: (one) => otherPlaceOf(one) !== null,
-      });
-  const setsTargets = (reading: Reading) => reading === setting || continues(reading, setting, known);
-  const targets = setting?.status === 'draft' ? mustGet(figures, setting.id).filter(isPlan) : [];
-  const match = matchTargets(
-    targets.flatMap((figure) => {
-      const subject = setting ? targetOf(setting, figure) : null;
-      return subject ? [{ subject, wanted: wantedOf(figure.fact) }] : [];
-    }),
-    root.name,
-  );
+  const setting = readings.find(({ result }) => resolution && result?.resolutionId === firstVersionId);
+  const body = { kind: await getBodyKind(ctx), isElsewhere: (one: Reading) => otherPlaceOf(one) !== null };
+  const files: readonly Reading[] = resolution
+    ? listSavedParts(readings, setting, resolution.status === 'draft')
+    : (findSetting(readings, known.year, body) ?? []);
+  const setsTargets = (reading: Reading) => files.includes(reading);
+  const { subjects, targets } = listNewTargets(files, figures, root.name);
+  const match = matchTargets(targets, root.name);
   const storedByDocument = await listStoredByDocument(ctx, readings);
   const fileIds = new Map(heads.map(({ id, fileId }) => [id, fileId]));
   const proposeSubjects = (reading: Reading, read: readonly Figure[]): Figure[] =>
     withSubjects(reading, read, match).map((figure) =>
       setsTargets(reading) && isPlan(figure)
-        ? { ...figure, subject: targetOf(reading, figure), guesses: [], isDisputed: false }
+        ? { ...figure, subject: subjects.get(keyOf(figure)) ?? null, guesses: [], isDisputed: false }
         : figure,
     );
   const papers = readings.map((reading): LoadedPaper => {
@@ -278,6 +311,7 @@ export const loadPapers = async (
       documentId,
       registered: reading.numbered,
       setsTargets: setsTargets(reading),
+      part: setsTargets(reading) ? files.indexOf(reading) : undefined,
       correctsTargets: setsTargets(reading) && version !== findVersion(setting?.id ?? id, replaced),
       isUndated: isUndated(header),
       place: otherPlaceOf(reading),

@@ -8,7 +8,7 @@ import {
   type Wanted,
 } from '../../readings/index.ts';
 
-type NewTarget = { subject: string; wanted: Wanted };
+export type NewTarget = { subject: string; wanted: Wanted };
 
 /** Suggests targets for a figure of another document, with the same rules that link figures to indicators. */
 export const matchTargets = (

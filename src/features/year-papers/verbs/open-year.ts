@@ -12,7 +12,9 @@ import {
   columnOfRow,
   columnsOfPaper,
   extentIn,
+  findLongestList,
   inOrder,
+  isAnnex,
   isPreferredResult,
   keyOf,
   listAdjustments,
@@ -20,6 +22,7 @@ import {
   listToReplace,
   listYearResults,
   proposeCounting,
+  type Reading,
   rateColumn,
   sortFigure,
   toLine,
@@ -65,12 +68,29 @@ const sortPapers = (papers: readonly LoadedPaper[], year: number): LoadedPaper[]
       ...paper,
       period: paper.reading.header.period ?? String(year),
       startedAt: paper.reading.startedAt,
+      isAnnex: isAnnex(paper.reading),
     })),
   );
 
 /** An adopted amendment would be the year's resolution itself. */
 const findDraftAmendmentId = async ({ db }: Context, id: string): Promise<string | undefined> =>
   (await selectResolutions(db)).find(({ amendsId }) => amendsId === id)?.id;
+
+const describeNewResolution = (
+  setting: readonly LoadedPaper[],
+  ownReadings: readonly Reading[],
+  { year, held }: { year: number; held: ReadonlySet<string> },
+): YearPapers['newResolution'] => {
+  const [first, ...others] = setting.map(({ reading }) => reading);
+  const listing = first && setting.find(({ reading }) => reading === findLongestList([first, ...others]));
+  if (!listing) return null;
+  return {
+    readingId: listing.id,
+    issuedOn: first.header.issuedOn ?? listing.issuedOn,
+    counting: proposeCounting(listing, setting, ownReadings, { year, held }),
+    plans: setting.flatMap((paper) => listPlanChoices(paper, held)),
+  };
+};
 
 export const openYear = async (
   ctx: Context,
@@ -93,11 +113,13 @@ export const openYear = async (
     ...paper,
     sides: sidesOf(paper.figures),
   }));
-  const setting = ordered.find(({ setsTargets, status }) => setsTargets && status === 'draft');
+  const setting = ordered.filter(({ setsTargets, status }) => setsTargets && status === 'draft');
   const toReplace = listToReplace(ordered);
   const saved = measuredRows(overview.rows).map((row) => withoutResultOf(columnOfRow(row), toReplace));
   const isKnown = new Set(saved.map(({ id }) => id));
-  const added = setting ? columnsOfPaper(setting).filter(({ id }) => !isKnown.has(id)) : [];
+  const added = columnsOfPaper({ figures: setting.flatMap(({ figures }) => figures) }).filter(
+    ({ id }) => !isKnown.has(id),
+  );
   const columns = [...saved, ...added];
   const papers = ordered.map((paper) => withRepeatedPlans(paper, columns));
   const { questions, held } = askQuestions(papers, columns, year, earlier);
@@ -119,15 +141,7 @@ export const openYear = async (
       resolution: resolution && { id: resolution.id, title: resolution.title, status: resolution.status },
       draftAmendmentId:
         resolution?.status === 'adopted' ? await findDraftAmendmentId(ctx, resolution.id) : undefined,
-      newResolution:
-        setting && !resolution
-          ? {
-              readingId: setting.id,
-              issuedOn: setting.issuedOn,
-              counting: proposeCounting(setting, ownReadings, { year, held }),
-              plans: listPlanChoices(setting, held),
-            }
-          : null,
+      newResolution: resolution ? null : describeNewResolution(setting, ownReadings, { year, held }),
       rivalResolution: await findRivalResolution(ctx, papers, { year, targetCount: overview.rows.length }),
       ownPlace: (await getRootUnit(ctx.db)).name,
       columns: rateColumns(papers, columns, { year, held, scheme, locked }),

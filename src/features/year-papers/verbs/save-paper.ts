@@ -2,10 +2,18 @@
 import { ruleBroken } from '../../../kernel/problem.ts';
 import type { Context } from '../../../store/context.ts';
 import { commitReading, firstSaveForm, saveDecisions, toCommit } from '../../readings/index.ts';
-import { combineTargets, deleteResolution, getResolution, shareTarget } from '../../resolutions/index.ts';
+import {
+  combineTargets,
+  deleteResolution,
+  getResolution,
+  removeTarget,
+  shareTarget,
+  type Target,
+  withParts,
+} from '../../resolutions/index.ts';
 import type { CompoundItem, Registered } from '../contract.ts';
 import { continueReading } from '../queries.ts';
-import { isApart, isPlan, keyOf } from '../rules.ts';
+import { isApart, isPlan, isSameLevel, keyOf } from '../rules.ts';
 import type { LoadedPaper } from './load-papers.ts';
 
 type Decisions = Parameters<typeof saveDecisions>[1]['decisions'];
@@ -17,7 +25,7 @@ type Options = {
   /** The draft resolution to which the targets are added; null: the document creates its own. */
   resolutionId: string | null;
   combined: readonly CompoundItem[];
-  registered: Registered | undefined;
+  registered: Pick<Registered, 'documentId' | 'savedAs'> | undefined;
 };
 export type Committed = Awaited<ReturnType<typeof commitReading>>;
 
@@ -46,6 +54,31 @@ const changedMeanwhile = () =>
     vi: 'Người khác vừa sửa văn bản này; hãy xem lại rồi lưu',
     en: 'Somebody else just changed this document; look at it again, then save',
   });
+
+const OTHER_LEVEL = {
+  vi: 'Nghị quyết đã có chỉ tiêu này với mức khác, và giữ mức đó; nếu sai, hãy sửa ở trang nghị quyết',
+  en: 'The resolution has this target with another level, and keeps it; if that is wrong, correct it there',
+};
+
+const cellOf = ({ indicator, unit, period }: Pick<Target, 'indicator' | 'unit' | 'period'>): string =>
+  [indicator?.id, unit?.id, period].join();
+
+/** Removes from a draft the targets that resolution `to` has already. Returns errors for those with another level. */
+const removeRepeated = async (ctx: Context, { figures }: LoadedPaper, from: string, to: string) => {
+  const held = new Map(
+    withParts((await getResolution(ctx, { id: to })).targets).map((one) => [cellOf(one), one]),
+  );
+  const errors: Committed['errors'] = [];
+  for (const target of (await getResolution(ctx, { id: from })).targets) {
+    const known = held.get(cellOf(target));
+    if (!known) continue;
+    await removeTarget(ctx, { id: from, targetId: target.id });
+    if (target.baselines.some((a) => known.baselines.some((b) => isSameLevel(a, b)))) continue;
+    const stated = figures.find(({ fact }) => fact.start === target.baselines[0]?.source?.start);
+    errors.push({ factId: stated?.fact.id ?? '', message: OTHER_LEVEL });
+  }
+  return errors;
+};
 
 /** Moves the targets of a draft to the resolution to which they belong. */
 const moveTargets = async (ctx: Context, from: string, to: string): Promise<void> => {
@@ -83,10 +116,19 @@ export const savePaper = async (ctx: Context, paper: LoadedPaper, options: Optio
     toCommit(id, revision, { ...form, ...into, makesResolution: paper.setsTargets }),
   );
   const { resolutionId, combined } = options;
+  const repeated =
+    committed.resolutionId && resolutionId
+      ? await removeRepeated(ctx, paper, committed.resolutionId, resolutionId)
+      : [];
   const targets = committed.resolutionId ? await combineItems(ctx, committed.resolutionId, combined) : 0;
   if (committed.resolutionId && resolutionId) await moveTargets(ctx, committed.resolutionId, resolutionId);
   const factIds = paper.figures.filter((one) => options.waiting.has(keyOf(one))).map(({ fact }) => fact.id);
   if (factIds.length)
     await continueReading(ctx, { readingId: id, documentId: committed.documentId, factIds });
-  return { ...committed, targets, resolutionId: resolutionId ? null : committed.resolutionId };
+  return {
+    ...committed,
+    errors: [...committed.errors, ...repeated],
+    targets,
+    resolutionId: resolutionId ? null : committed.resolutionId,
+  };
 };

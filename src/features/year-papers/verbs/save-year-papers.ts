@@ -8,7 +8,7 @@ import type { Context } from '../../../store/context.ts';
 import { adoptResolution, adoptSignedResolution } from '../../resolutions/index.ts';
 import type { Verb } from '../../slice.ts';
 import type { CompoundItem, contract, SavedPaper } from '../contract.ts';
-import { isPlan, keyOf, waitsForSavedAs } from '../rules.ts';
+import { isAnnex, isPlan, keyOf, waitsForSavedAs } from '../rules.ts';
 import { findRegistered } from './find-registered.ts';
 import type { LoadedPaper } from './load-papers.ts';
 import { type OpenYear, openYear } from './open-year.ts';
@@ -87,20 +87,36 @@ const toSaved = (
   }),
 });
 
+const hasWaitingPlan = (year: OpenYear, paper: LoadedPaper): boolean => {
+  const waiting = year.waiting(paper);
+  return paper.figures.some((one) => isPlan(one) && waiting.has(keyOf(one)));
+};
+
+/** `partOf`: the document into which this request has saved a file with targets. */
+const findDestination = async (ctx: Context, paper: LoadedPaper, partOf: string | null) => {
+  if (paper.setsTargets && partOf && !paper.registered) return { documentId: partOf };
+  // A document that this request has just saved can have the same number.
+  const registered = await findRegistered(ctx, paper.reading);
+  const isSavedWithIt = registered && !paper.registered && isAnnex(paper.reading);
+  return isSavedWithIt ? { documentId: registered.documentId } : registered;
+};
+
 export const saveYearPapers: Verb<typeof contract.saveYearPapers> = async (ctx, input: Input) => {
   const year = await openYear(ctx, { year: input.year });
   const lines = new Map(year.view.papers.map((line) => [line.readingId, line]));
   const saved: SavedPaper[] = [];
-  let outcome: Pick<Output, 'resolution' | 'notAdopted'> = { resolution: null, notAdopted: null };
   const chosen = choose(year, input.papers);
   const combined = chooseItems(year, input.combine);
+  const parts = year.papers.filter(({ setsTargets, status }) => setsTargets && status === 'draft');
+  const savedParts: Committed[] = [];
+  const getResolutionId = () => year.view.resolution?.id ?? savedParts[0]?.resolutionId ?? null;
+  let outcome: Pick<Output, 'resolution' | 'notAdopted'> = { resolution: null, notAdopted: null };
   let held = 0;
   for (const [i, { paper, expectedRevision }] of chosen.entries()) {
     const { counts } = mustGet(lines, paper.id);
     const waiting = year.waiting(paper);
     const figures = counts.part + counts.full + counts.other;
-    // A document that this request has just saved can have the same number.
-    const registered = await findRegistered(ctx, paper.reading);
+    const registered = await findDestination(ctx, paper, savedParts[0]?.documentId ?? null);
     if (waitsForSavedAs({ registered })) {
       held += figures + counts.targets;
       continue;
@@ -114,9 +130,9 @@ export const saveYearPapers: Verb<typeof contract.saveYearPapers> = async (ctx, 
         year: input.year,
         expectedRevision,
         waiting,
-        combined,
+        combined: paper.id === year.view.newResolution?.readingId ? combined : [],
         registered,
-        resolutionId: year.view.resolution?.id ?? null,
+        resolutionId: getResolutionId(),
       }),
     );
     await ctx.reportProgress(i + 1, chosen.length);
@@ -137,14 +153,15 @@ export const saveYearPapers: Verb<typeof contract.saveYearPapers> = async (ctx, 
     }
     const { done } = attempted;
     saved.push(toSaved(paper, { targets: done.targets, figures }, done));
-    const id = done.resolutionId ?? year.view.resolution?.id;
-    if (!id || !paper.setsTargets) continue;
-    const isComplete = !paper.figures.some((one) => isPlan(one) && waiting.has(keyOf(one)));
+    if (!paper.setsTargets) continue;
+    savedParts.push(done);
+    const id = getResolutionId();
+    if (!id) continue;
     outcome = await adopt(ctx, {
       id,
       adoptedOn: input.adoptedOn ?? null,
-      isComplete,
-      isNew: id === done.resolutionId,
+      isComplete: savedParts.length === parts.length && !parts.some((one) => hasWaitingPlan(year, one)),
+      isNew: !year.view.resolution,
     });
   }
   const sum = (of: 'targets' | 'figures') => saved.reduce((total, one) => total + one[of], 0);
