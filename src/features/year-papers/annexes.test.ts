@@ -133,6 +133,19 @@ describe('the annexes of a resolution', () => {
     expect(await listPlans(world)).toEqual(PLANS);
   });
 
+  it('are named where they have targets that the adopted resolution lacks', async () => {
+    const world = await upload([resolution(IN_TEXT)]);
+    const id = (await save(world)).resolution?.id ?? '';
+    await upload([BUDGET, annex()], world);
+    const year = await list(world);
+    expect([year.rivalResolution, year.lateAnnexes]).toMatchObject([undefined, [{ targets: 4 }]]);
+    must(await world.call('nga', resolutions.reopenResolution, { id, reason: 'Thiếu phụ lục' }));
+    const { rivalResolution, lateAnnexes } = await list(world);
+    expect([rivalResolution, lateAnnexes]).toEqual([undefined, undefined]);
+    expect(await save(world)).toMatchObject({ targets: 4, waiting: 0 });
+    expect(await listPlans(world)).toEqual(PLANS);
+  });
+
   it('report a level that differs from that of the saved draft', async () => {
     const world = await upload([resolution(IN_TEXT.replace('420', '450'))]);
     await save(world, null);

@@ -226,6 +226,7 @@ export type PlanChoice = z.output<typeof PlanChoice>;
 
 const SettingPaper = YearPaper.pick({ readingId: true, title: true }).extend({
   symbol: z.string().nullable(),
+  issuedOn: Day.nullish(),
   targets: z.number().int(),
 });
 
@@ -241,8 +242,13 @@ export const YearPapers = z.object({
   newResolution: z
     .object({ readingId: Id, issuedOn: Day.nullable(), counting: Counting, plans: z.array(PlanChoice) })
     .nullable(),
-  /** A document under review that would have become the resolution, and the saved one that did. */
+  /**
+   * A document under review that would have become the resolution, and the saved one that did. With `newResolution`:
+   * that resolution, and another of the body for the same year.
+   */
   rivalResolution: z.object({ current: SettingPaper, proposed: SettingPaper }).optional(),
+  /** Annexes of the adopted resolution that are under review, each with the number of targets that it would add. */
+  lateAnnexes: z.array(SettingPaper).optional(),
   /** The place to which the figures belong. */
   ownPlace: z.string(),
   /** A compound target has a column for each of its parts. */

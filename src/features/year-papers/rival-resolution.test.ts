@@ -121,3 +121,38 @@ it('names no rival that is only as good as the resolution', async () => {
   await startReading(world, paper('TỈNH ỦY', '26-NQ/TU', OF_YEAR, 7));
   expect((await openYear(world)).rivalResolution).toBeUndefined();
 });
+
+describe('two resolutions of the body for one year', () => {
+  const later = (title: string) =>
+    paper('TỈNH ỦY', '31-NQ/TU', title, 6).replace('18 tháng 12 năm 2023', '24 tháng 7 năm 2024');
+  const openBoth = async (...texts: string[]) => {
+    const world = await newWorld();
+    for (const text of texts) await startReading(world, text);
+    return openYear(world);
+  };
+
+  it('are both named, and the later sets the targets', async () => {
+    expect(await openBoth(own(OF_YEAR), later(OF_YEAR))).toMatchObject({
+      targetCount: 6,
+      rivalResolution: {
+        current: { symbol: '31-NQ/TU', targets: 6, issuedOn: '2024-07-24' },
+        proposed: { symbol: '25-NQ/TU', targets: 7, issuedOn: '2023-12-18' },
+      },
+    });
+  });
+
+  it('are both named where the earlier is saved', async () => {
+    const { world } = await adopt(own(OF_YEAR));
+    await startReading(world, later(OF_YEAR));
+    expect((await openYear(world)).rivalResolution?.proposed.symbol).toBe('31-NQ/TU');
+  });
+
+  it.each([
+    'về phát triển nông nghiệp năm 2024',
+    'về nhiệm vụ kinh tế - xã hội 6 tháng cuối năm 2024',
+    'về bổ sung một số chỉ tiêu năm 2024',
+  ])('do not include one “%s”', async (title) => {
+    const { targetCount, rivalResolution } = await openBoth(later(`NGHỊ QUYẾT\n${title}`), own(OF_YEAR));
+    expect([targetCount, rivalResolution]).toEqual([7, undefined]);
+  });
+});

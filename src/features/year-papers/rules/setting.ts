@@ -25,31 +25,6 @@ const isCandidate = ({ status, documentId, header, startedAt }: Reading, year: n
 const hasEnoughPlans = (parts: Parts): boolean =>
   parts.reduce((sum, one) => sum + countPlans(one), 0) >= FEWEST_OF_YEAR;
 
-/** What speaks for a document, the weightiest first. */
-const meritsOf = (parts: Parts, { kind, isElsewhere }: Body): boolean[] => {
-  const [first] = parts;
-  const { type, symbol, adjustsTargets } = first.header;
-  return [
-    !isElsewhere(first),
-    !adjustsTargets,
-    hasEnoughPlans(parts),
-    !isAllocation(findLongestList(parts)),
-    type === 'nghi_quyet',
-    ISSUERS[kind]?.test(symbol ?? '') ?? false,
-  ];
-};
-
-const rankOf = (parts: Parts, body: Body): string => meritsOf(parts, body).map(Number).join('');
-
-/** The best first; of equal ones, the first. */
-const listCandidates = (readings: readonly Reading[], year: number, body: Body): Parts[] =>
-  groupParts(readings.filter((reading) => isCandidate(reading, year))).sort((a, b) =>
-    rankOf(b, body).localeCompare(rankOf(a, body)),
-  );
-
-export const findSetting = (readings: readonly Reading[], year: number, body: Body): Parts | undefined =>
-  listCandidates(readings, year, body)[0];
-
 /** The end of a central body's number: "40-NQ/TW", "01/NQ-CP". Such a document often names no place. */
 const CENTRAL_SYMBOL = /[/-](?:TW|CP|TTg)$/u;
 const CENTRAL_ISSUER = /trung ương|bộ chính trị|ban bí thư|chính phủ|quốc hội/iu;
@@ -65,13 +40,64 @@ const isOwnAndGeneral = (parts: Parts, { isElsewhere }: Body): boolean => {
   return !isElsewhere(reading) && !isCentral && !isTopical && !adjustsTargets;
 };
 
-/** The document under review that would have been chosen instead of the saved `setting`, had they arrived together. */
+const SUPPLEMENT = /điều chỉnh|sửa đổi|bổ sung|tháng cuối|quý [IV\d]/iu;
+
+/** Unlike one on the remaining months or on five years, it takes the place of an earlier one, as after a merger. */
+const isYearResolution = (parts: Parts, body: Body): boolean => {
+  const { type, title } = parts[0].header;
+  const period = findLongestList(parts).header.targetPeriod;
+  return (
+    type === 'nghi_quyet' &&
+    isOwnAndGeneral(parts, body) &&
+    !SUPPLEMENT.test(title) &&
+    (!period || period.length === 4)
+  );
+};
+
+/** What speaks for a document, the weightiest first. */
+const meritsOf = (parts: Parts, body: Body): string => {
+  const [first] = parts;
+  const { type, symbol, adjustsTargets } = first.header;
+  const merits = [
+    !body.isElsewhere(first),
+    !adjustsTargets,
+    hasEnoughPlans(parts),
+    !isAllocation(findLongestList(parts)),
+    type === 'nghi_quyet',
+    ISSUERS[body.kind]?.test(symbol ?? '') ?? false,
+    isYearResolution(parts, body),
+  ];
+  return merits.map(Number).join('');
+};
+
+const rankOf = (parts: Parts, body: Body): string =>
+  meritsOf(parts, body) + ((isYearResolution(parts, body) && parts[0].header.issuedOn) || '');
+
+/** The best first; of equal ones, the first. */
+const listCandidates = (readings: readonly Reading[], year: number, body: Body): Parts[] =>
+  groupParts(readings.filter((reading) => isCandidate(reading, year))).sort((a, b) =>
+    rankOf(b, body).localeCompare(rankOf(a, body)),
+  );
+
+export const findSetting = (readings: readonly Reading[], year: number, body: Body): Parts | undefined =>
+  listCandidates(readings, year, body)[0];
+
+/**
+ * The one of `others` that would have been chosen instead of a saved `setting`, had they arrived together. While the
+ * setting is under review, the one that only its date or the order of upload put second.
+ */
 export const findRivalSetting = (
-  readings: readonly Reading[],
+  others: readonly Reading[],
   setting: Parts,
   year: number,
   body: Body,
 ): Parts | undefined => {
-  const best = listCandidates(readings, year, body).find((parts) => isOwnAndGeneral(parts, body));
-  return best && rankOf(best, body) > rankOf(setting, body) ? best : undefined;
+  const [{ status, header }] = setting;
+  const isRival = (parts: Parts) =>
+    status === 'saved'
+      ? isOwnAndGeneral(parts, body) && rankOf(parts, body) > rankOf(setting, body)
+      : isYearResolution(parts, body) &&
+        meritsOf(parts, body) === meritsOf(setting, body) &&
+        (parts[0].header.symbol !== header.symbol || parts[0].header.issuedOn !== header.issuedOn);
+  return listCandidates(others, year, body).find(isRival);
 };

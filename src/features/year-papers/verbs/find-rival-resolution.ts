@@ -1,48 +1,69 @@
-// Finds a document under review that fits better as the year's resolution than the one that set its targets.
+// Finds the documents under review whose targets the year may need, but that saving does not take.
 import { mustGet } from '../../../kernel/must-get.ts';
 import type { Context } from '../../../store/context.ts';
 import type { YearPapers } from '../contract.ts';
 import { getBodyKind } from '../queries.ts';
-import { findLongestList, findRivalSetting, isInPlay, isPlan, type Parts, type Reading } from '../rules.ts';
+import {
+  type Column,
+  type Figure,
+  findLongestList,
+  findRivalSetting,
+  isAllocation,
+  isAnnex,
+  isInPlay,
+  isPlan,
+  type Parts,
+  type Reading,
+} from '../rules.ts';
 import type { LoadedPaper } from './load-papers.ts';
 
 /** Its new indicators do not exist yet, so a target that is stated twice is recognized by its name. */
-const countListed = (papers: readonly LoadedPaper[]): number => {
-  const listed = papers
-    .flatMap(({ figures }) => figures)
-    .filter((one) => isPlan(one) && isInPlay(one) && one.isOwn && !one.fact.isInTasks);
+const countListed = (figures: readonly Figure[]): number => {
+  const listed = figures.filter((one) => isPlan(one) && isInPlay(one) && one.isOwn && !one.fact.isInTasks);
   return new Set(listed.map(({ subject, fact }) => subject ?? `${fact.indicator} ${fact.unit}`)).size;
 };
 
-/** `targetCount`: that of the saved resolution. */
+const toNamed = ({ title, reading }: LoadedPaper, readingId: string, targets: number) => {
+  const { symbol, issuedOn } = reading.header;
+  return { readingId, title, symbol, issuedOn, targets };
+};
+
+const isAnnexOf = (setting: readonly LoadedPaper[], { reading, registered }: LoadedPaper): boolean =>
+  isAnnex(reading) && setting.some(({ documentId }) => documentId === registered?.documentId);
+
+/** `targetCount`: that of the resolution in use. */
 export const findRivalResolution = async (
   ctx: Context,
   papers: readonly LoadedPaper[],
   { year, targetCount }: { year: number; targetCount: number },
 ): Promise<YearPapers['rivalResolution']> => {
-  const [first, ...others] = papers.flatMap((one) =>
-    one.setsTargets && one.status === 'saved' ? one.reading : [],
-  );
+  const setting = papers.filter(({ setsTargets }) => setsTargets);
+  const [first, ...rest] = setting.map(({ reading }) => reading);
   if (!first) return undefined;
-  const current: Parts = [first, ...others];
+  const current: Parts = [first, ...rest];
   const byId = new Map(papers.map((one) => [one.id, one]));
   const paperOf = ({ id }: Reading) => mustGet(byId, id);
-  const proposed = findRivalSetting(
-    papers.map(({ reading }) => reading),
-    current,
-    year,
-    { kind: await getBodyKind(ctx), isElsewhere: (one) => Boolean(paperOf(one).place) },
-  );
-  const toNamed = (parts: Parts, targets: number) => ({
-    readingId: findLongestList(parts).id,
-    title: paperOf(parts[0]).title,
-    symbol: parts[0].header.symbol,
-    targets,
-  });
-  return (
-    proposed && {
-      current: toNamed(current, targetCount),
-      proposed: toNamed(proposed, countListed(proposed.map(paperOf))),
-    }
-  );
+  const others = papers.flatMap((one) => (one.setsTargets || isAnnexOf(setting, one) ? [] : one.reading));
+  const body = { kind: await getBodyKind(ctx), isElsewhere: (one: Reading) => Boolean(paperOf(one).place) };
+  const proposed = findRivalSetting(others, current, year, body);
+  if (!proposed) return undefined;
+  const count = countListed(proposed.flatMap((one) => paperOf(one).figures));
+  return {
+    current: toNamed(paperOf(first), findLongestList(current).id, targetCount),
+    proposed: toNamed(paperOf(proposed[0]), findLongestList(proposed).id, count),
+  };
+};
+
+/** The annexes under review whose targets saving cannot add, because their resolution is adopted. */
+export const listLateAnnexes = (
+  papers: readonly LoadedPaper[],
+  columns: readonly Column[],
+): YearPapers['lateAnnexes'] => {
+  const setting = papers.filter(({ setsTargets }) => setsTargets);
+  const known = new Set<string | null>(columns.map(({ id }) => id));
+  const late = papers
+    .filter((one) => !one.setsTargets && isAnnexOf(setting, one) && !isAllocation(one.reading))
+    .map((one) => toNamed(one, one.id, countListed(one.figures.filter(({ subject }) => !known.has(subject)))))
+    .filter(({ targets }) => targets > 0);
+  return late.length ? late : undefined;
 };

@@ -32,7 +32,7 @@ import {
   withRepeatedPlans,
   yearOfNewest,
 } from '../rules.ts';
-import { findRivalResolution } from './find-rival-resolution.ts';
+import { findRivalResolution, listLateAnnexes } from './find-rival-resolution.ts';
 import { type LoadedPaper, loadPapers } from './load-papers.ts';
 
 export type OpenYear = {
@@ -126,6 +126,7 @@ export const openYear = async (
   const lines = papers.map((paper) => toLine(paper, columns, { year, held }));
   const subjects = new Set(columns.map(({ id }) => id));
   const locked = await listLockedTargetIds(ctx.db, year);
+  const targetCount = overview.rows.length + added.length;
   const ownReadings = papers.flatMap(({ place, reading }) => (place ? [] : reading));
   return {
     papers,
@@ -142,10 +143,11 @@ export const openYear = async (
       draftAmendmentId:
         resolution?.status === 'adopted' ? await findDraftAmendmentId(ctx, resolution.id) : undefined,
       newResolution: resolution ? null : describeNewResolution(setting, ownReadings, { year, held }),
-      rivalResolution: await findRivalResolution(ctx, papers, { year, targetCount: overview.rows.length }),
+      rivalResolution: await findRivalResolution(ctx, papers, { year, targetCount }),
+      lateAnnexes: resolution?.status === 'adopted' ? listLateAnnexes(papers, columns) : undefined,
       ownPlace: (await getRootUnit(ctx.db)).name,
       columns: rateColumns(papers, columns, { year, held, scheme, locked }),
-      targetCount: overview.rows.length + added.length,
+      targetCount,
       papers: lines,
       questions,
       ...listAdjustments(papers, resolution?.status === 'adopted' ? columns : [], year),

@@ -97,7 +97,7 @@ const findDestination = async (ctx: Context, paper: LoadedPaper, partOf: string 
   if (paper.setsTargets && partOf && !paper.registered) return { documentId: partOf };
   // A document that this request has just saved can have the same number.
   const registered = await findRegistered(ctx, paper.reading);
-  const isSavedWithIt = registered && !paper.registered && isAnnex(paper.reading);
+  const isSavedWithIt = registered && paper.registered?.savedAs === undefined && isAnnex(paper.reading);
   return isSavedWithIt ? { documentId: registered.documentId } : registered;
 };
 

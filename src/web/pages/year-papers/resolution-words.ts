@@ -15,6 +15,15 @@ export const words = defineWords('year-resolution', {
     toProposed: 'Mở văn bản mới',
     adopt: 'và lưu ở đó, chọn “Lập nghị quyết từ văn bản này” và “Đã thông qua”.',
     compose: 'Soạn lại thông báo, nếu có: dự thảo đã soạn vẫn theo chỉ tiêu cũ.',
+    two: 'Năm {{year}} có hai nghị quyết',
+    taken: 'Sẽ dùng',
+    other: 'Không dùng',
+    takesLater:
+      'Plenum lấy chỉ tiêu của nghị quyết ban hành sau, hoặc thả vào trước nếu cùng ngày; nghị quyết kia chỉ được lưu làm số liệu. Nếu chọn nhầm, trước khi lưu ở trang này:',
+    toOther: 'Mở nghị quyết kia',
+    lateAnnex: 'Phụ lục “{{title}}” có {{count}} chỉ tiêu mà nghị quyết đã thông qua chưa có.',
+    toAdd:
+      'và bấm “Hủy ghi nhận thông qua” trước khi lưu ở trang này; nếu không, chúng chỉ được lưu làm số liệu.',
     amendment:
       'Nghị quyết năm {{year}} có bản sửa đổi đang chờ thông qua. Chỉ tiêu thêm hoặc sửa trong đó chưa được tính.',
     toAmendment: 'Mở bản sửa đổi',
@@ -34,6 +43,16 @@ export const words = defineWords('year-resolution', {
     toProposed: 'Open the new document',
     adopt: 'and save it there, with “Create a resolution from this document” and as adopted.',
     compose: 'Compose the announcement again, if there is one: an existing draft keeps the old targets.',
+    two: '{{year}} has two resolutions',
+    taken: 'Will be used',
+    other: 'Not used',
+    takesLater:
+      'Plenum takes the targets of the later resolution, or of the first upload if both are of one day, and stores the other as figures only. If that is wrong, before saving on this page:',
+    toOther: 'Open the other resolution',
+    lateAnnex: 'The annex “{{title}}” has {{count}} targets that the adopted resolution lacks.',
+    lateAnnex_one: 'The annex “{{title}}” has {{count}} target that the adopted resolution lacks.',
+    toAdd:
+      'and withdraw its adoption before saving on this page; otherwise the annex is stored as figures only.',
     amendment:
       'An amendment of the resolution of {{year}} is waiting for adoption. Targets added or changed in it do not count yet.',
     toAmendment: 'Open the amendment',

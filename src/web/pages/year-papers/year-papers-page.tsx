@@ -24,7 +24,7 @@ import { PublishedNotes } from './published-note.tsx';
 import { Questions } from './questions.tsx';
 import { words as resolutionWords } from './resolution-words.ts';
 import { ResultFinder } from './result-finder.tsx';
-import { RivalCard } from './rival-card.tsx';
+import { LateAnnexNote, RivalCard } from './rival-card.tsx';
 import { SavedNote } from './saved-note.tsx';
 import { TargetList } from './target-list.tsx';
 import { words } from './words.ts';
@@ -64,7 +64,7 @@ function Year({ data }: { data: YearPapers }) {
       ? t('titleSaved', { count, year })
       : open > 0
         ? t('titleAsks', { count, year, questions: t('questionCount', { count: open }) })
-        : data.rivalResolution
+        : data.rivalResolution || data.lateAnnexes
           ? resolutionWord('title', { year })
           : t('titleReady', { count, year });
   const saveAll = () =>
@@ -128,6 +128,7 @@ function Year({ data }: { data: YearPapers }) {
         {save.data && <SavedNote saved={save.data} year={year} />}
         <PublishedNotes year={year} />
         <RivalCard data={data} />
+        <LateAnnexNote data={data} />
         {data.resolution?.status === 'draft' && !adoption && !data.rivalResolution && (
           <DraftNote id={data.resolution.id} year={year} />
         )}
