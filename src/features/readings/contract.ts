@@ -107,6 +107,8 @@ export const ReadingHeader = z.object({
   adjustsTargets: z.literal(true).optional(),
   /** The period of those targets; `period` can be the year before, which a resolution reviews first. */
   targetPeriod: PeriodCode.nullish(),
+  /** Of a file without a date: about the last day on which it was written. It orders figures, and is not registered. */
+  writtenBy: Day.optional(),
   /** Set for a separate annex with a resolution's targets. The type, number and date above are those of the resolution. */
   annexOf: z.object({ symbol: z.string().nullable() }).optional(),
   /** The whole years for which it states results. */

@@ -10,6 +10,7 @@ import {
 } from '../../kernel/document-types.ts';
 import { fold } from '../../kernel/folding.ts';
 import { isPlanKind, isResultKind } from '../../kernel/measure-kinds.ts';
+import { daysOf, parsePeriod } from '../../kernel/period.ts';
 import type { Facts } from '../../prose/facts.ts';
 import { findAnnexLine } from './annex-line.ts';
 import type { ReadingHeader, ReviewFact } from './contract.ts';
@@ -46,11 +47,13 @@ export const suggestHeader = (
   const type = typeOf(header.type?.text, symbol, title, fileName);
   const targets = facts.measures.filter((measure) => !isResult(measure));
   const setsTargets = isMostlyTargets(facts) || (type !== 'bao_cao' && isAboutList(reviewed, title));
+  const writtenBy = issuedOn ? null : estimateDay(facts, text, title);
   return {
     type,
     symbol: symbol && (SYMBOL.exec(symbol)?.[0]?.replace(/\s+/g, '') ?? null),
     issuer: header.issuer?.text.replace(/\s+/g, ' ').trim() ?? null,
     issuedOn,
+    ...(writtenBy && { writtenBy }),
     title: title.slice(0, 1000) || fileName,
     period: reviewedInTitle(facts, title, issuedOn) ?? suggestPeriod(facts, issuedOn),
     theme: facts.theme?.text.slice(0, 300) ?? null,
@@ -172,6 +175,19 @@ const firstDay = ({ dates, measures }: Facts): string | null => {
 };
 
 export const issueDay = (facts: Facts): string | null => facts.header.date?.iso ?? firstDay(facts);
+
+/** "ngày   /9/2026", "ngày … tháng 9 năm 2026". */
+const BLANK_DAY = /ngày[\s.…_]*(?:\/|tháng) *(0?[1-9]|1[0-2]) *(?:\/|năm) *(20\d\d)/iu;
+/** "9 tháng, ước cả năm". A column of nine months proves nothing, because tables of December have one too. */
+const MONTHS_AND_FORECAST = /(?<!\d)0?([3-9]|1[01]) tháng(?! cuối)(?=.*(?<!\p{L})ước ).*? năm (20\d\d)/iu;
+
+/** The end of the month that an annex cites without a day, or of the months from which a title forecasts the year. */
+const estimateDay = (facts: Facts, text: string, title: string): string | null => {
+  const [, month, year] =
+    BLANK_DAY.exec(findAnnexLine(facts, text)?.words ?? '') ?? MONTHS_AND_FORECAST.exec(title) ?? [];
+  const period = month && parsePeriod(`${year}-${month.padStart(2, '0')}`);
+  return period ? daysOf(period).to : null;
+};
 
 /** A workbook is dated above its signature. A numbered document cannot be registered without its year. */
 const signedDay = ({ dates }: Facts, text: string): string | null =>

@@ -1,4 +1,4 @@
-import type { Kysely } from 'kysely';
+import { type Kysely, sql } from 'kysely';
 import type { Database } from '../../../store/tables.ts';
 import type { FactState, MeasureFact, Winner } from '../contract.ts';
 import { isNotChosen } from '../rules.ts';
@@ -79,7 +79,11 @@ export const listSetAside = async (db: Kysely<Database>, documentId: string): Pr
 
 type DocumentDates = { issuedOn: string | null; savedAt: string };
 
-/** Of the documents that have figures. */
+const WRITTEN_BY = sql<string | null>`case when d.issued_on is null then (
+  select max(reading.facts -> 'header' ->> 'writtenBy') from reading
+  where reading.body_id = d.body_id and reading.document_id = d.id and reading.status = 'saved') end`;
+
+/** Of the documents that have figures. One without a date has the day by which it was written, if that is known. */
 export const listDocumentDates = async (
   db: Kysely<Database>,
   documentIds: readonly string[],
@@ -91,8 +95,11 @@ export const listDocumentDates = async (
       join.onRef('f.body_id', '=', 'd.body_id').onRef('f.document_id', '=', 'd.id'),
     )
     .select((eb) => ['d.id', 'd.issued_on', eb.fn.max('f.recorded_at').as('saved_at')])
+    .select(WRITTEN_BY.as('written_by'))
     .where('d.id', 'in', [...new Set(documentIds)])
-    .groupBy(['d.id', 'd.issued_on'])
+    .groupBy(['d.body_id', 'd.id', 'd.issued_on'])
     .execute();
-  return new Map(rows.map((row) => [row.id, { issuedOn: row.issued_on, savedAt: row.saved_at }]));
+  return new Map(
+    rows.map((row) => [row.id, { issuedOn: row.issued_on ?? row.written_by, savedAt: row.saved_at }]),
+  );
 };

@@ -117,7 +117,7 @@ export const headerWithFrame = ({ header, frame: was, change }: Reframing, ownPl
     issuedOn: isMisdated ? null : header.issuedOn,
     setsTargets,
     targetPeriod: !isResult && (setsTargets || header.targetPeriod) ? period : null,
-    ...(change.period !== undefined && { reviewedYears: [] }),
+    ...(change.period !== undefined && { reviewedYears: [], writtenBy: undefined }),
     ...(change.place !== undefined && { place: change.place ?? ownPlace, level: null, isHeadlined: true }),
   };
 };

@@ -141,7 +141,11 @@ export const commitReading: Verb<typeof contract.commitReading> = async (ctx, in
   const linked = found.filter(isLinked);
   const results = linked.filter(({ fact }) => !isPlanned(fact));
   const planned = linked.filter(({ fact }) => isPlanned(fact));
-  const saving = { documentId, issuedOn, vintage: input.vintage };
+  const saving = {
+    documentId,
+    issuedOn: issuedOn ?? reading.extracted.header.writtenBy ?? null,
+    vintage: input.vintage,
+  };
   const chosen = await chooseValues(ctx, results, saving);
   const stored = await storeValues(
     ctx,

@@ -13,7 +13,7 @@ import {
   SURE,
 } from '../../readings/rules.ts';
 import { accept, ask, type Decision, type Drafted, leaveOut, type Papers, rejectFor } from './answers.ts';
-import { extentIn, type Figure, isInPlay, isPlan, type Paper, toStated } from './paper.ts';
+import { dayOfPaper, extentIn, type Figure, isInPlay, isPlan, type Paper, toStated } from './paper.ts';
 import { inUnit, isSameFigure } from './same-figure.ts';
 
 /** Results of the year with a known subject, in the order of the documents. */
@@ -105,7 +105,7 @@ const isFarApart = ({ older: { fact: older }, newer: { fact: newer, isDisputed }
 
 /** Every estimate of a year that was made before December is revised. */
 const revisesForecast = (papers: Papers, { older, newer, alike }: Pair): boolean => {
-  const dayOf = ({ readingId }: Figure) => papers.get(readingId)?.issuedOn;
+  const dayOf = ({ readingId }: Figure) => dayOfPaper(mustGet(papers, readingId));
   const isForecast = (one: Figure) => {
     const day = dayOf(one);
     return !!day && day < `${one.period.year}-12` && day < (dayOf(newer) ?? '');
@@ -133,7 +133,7 @@ const differingPairs = (papers: Papers, figures: readonly Figure[]): Pair[] => [
 /** A total up to mid-December is no rival of any figure once another document states the whole year. */
 const withoutCompleted = (papers: Papers, figures: readonly Figure[]): Figure[] => {
   const dated = ({ fact, period, readingId }: Figure) =>
-    datedOf({ fact, period: period.code }, mustGet(papers, readingId).issuedOn);
+    datedOf({ fact, period: period.code }, dayOfPaper(mustGet(papers, readingId)));
   const byCell = Map.groupBy(figures.filter(isInPlay), cellOf);
   return figures.filter((one) => {
     const own = dated(one);
@@ -178,10 +178,10 @@ const listParts = (papers: Papers, pair: Pair, side: Side): Figure[] => {
  */
 const listWaitingSides = (papers: Papers, pair: Pair): Side[] => {
   const paperOf = ({ readingId }: Figure) => mustGet(papers, readingId);
-  const later = paperOf(pair.newer).issuedOn ?? '';
+  const later = dayOfPaper(paperOf(pair.newer)) ?? '';
   const isRevised = pair.alike.older
     .map(paperOf)
-    .every(({ status, issuedOn }) => status === 'draft' && issuedOn !== null && issuedOn < later);
+    .every((paper) => paper.status === 'draft' && (dayOfPaper(paper) ?? later) < later);
   return isRevised && !isFarApart(pair) ? ['older'] : ['older', 'newer'];
 };
 

@@ -1,13 +1,22 @@
 // The order of the documents in a year, in which a later figure replaces an earlier one.
 import { localDay } from '../../../kernel/format.ts';
 import { daysOf, parsePeriod } from '../../../kernel/period.ts';
+import { dayOfPaper } from './paper.ts';
 import type { Dated } from './years.ts';
 
-type Filed = Dated & { setsTargets: boolean; fileName: string; part?: number | undefined; isAnnex?: boolean };
+type Filed = Dated & {
+  writtenBy?: string | undefined;
+  setsTargets: boolean;
+  fileName: string;
+  part?: number | undefined;
+  isAnnex?: boolean;
+};
 
-/** The date of issue; without one, the last day of the reported period. */
-const dayOf = ({ period, issuedOn, startedAt }: Dated): string => {
-  if (issuedOn) return issuedOn;
+/** Where the day of writing is unknown, the last day of the reported period. */
+const dayOf = (paper: Filed): string => {
+  const { period, startedAt } = paper;
+  const day = dayOfPaper(paper);
+  if (day) return day;
   const reported = period ? parsePeriod(period) : null;
   return reported ? daysOf(reported).to : localDay(startedAt);
 };

@@ -45,6 +45,7 @@ export type Paper = {
   fileId?: string;
   fileName: string;
   issuedOn: string | null;
+  writtenBy?: string | undefined;
   status: 'draft' | 'saved';
   revision: number;
   documentId: string | null;
@@ -75,6 +76,10 @@ export type Paper = {
   /** The facts whose stored rejection has lapsed. `states` and the figures are without it. */
   lapsed?: readonly string[];
 };
+
+/** The day by which its figures compete with those of other documents. */
+export const dayOfPaper = ({ issuedOn, writtenBy }: Pick<Paper, 'issuedOn' | 'writtenBy'>): string | null =>
+  issuedOn ?? writtenBy ?? null;
 
 export const keyOf = (figure: Figure): string => `${figure.readingId} ${figure.fact.id}`;
 

@@ -40,6 +40,14 @@ export const isSameFigure = (a: MeasureFact, b: MeasureFact): boolean | null => 
   const allowed = decimal(a.value)
     .abs()
     .times(isRough ? APPROXIMATE : ROUNDED);
+  // 63,1 can be cut to 63, but only a round number such as "78.000" is raised by more than half a step.
+  const higher = decimal(a.value).abs().gt(decimal(other).abs()) ? a.value : b.value;
+  const isRaised =
+    stepOf(higher).lte(1) &&
+    stepOf(higher)
+      .times(higher === a.value ? 1 : scale)
+      .eq(step);
+  if (!isRough && isRaised && difference.times(2).gt(step)) return false;
   // "Khoảng 9.605" has too many digits to stand for 9.618.
   return difference.lte(allowed) && (isRough ? difference.lte(step) : difference.lt(step));
 };

@@ -306,6 +306,7 @@ export const loadPapers = async (
       fileId: mustGet(fileIds, id),
       fileName,
       issuedOn: header.issuedOn,
+      writtenBy: header.writtenBy,
       status: reading.status === 'saved' ? 'saved' : 'draft',
       revision,
       documentId,

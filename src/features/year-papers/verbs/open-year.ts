@@ -11,6 +11,7 @@ import {
   type Column,
   columnOfRow,
   columnsOfPaper,
+  dayOfPaper,
   extentIn,
   findLongestList,
   inOrder,
@@ -166,7 +167,7 @@ const rateColumns = (
   const subjects = new Set(columns.map(({ id }) => id));
   const sorted = papers.flatMap((paper) =>
     [...(paper.sides ?? []), ...paper.figures].map((figure) => ({
-      figure: { ...figure, issuedOn: paper.issuedOn, isSaved: paper.status === 'saved' },
+      figure: { ...figure, issuedOn: dayOfPaper(paper), isSaved: paper.status === 'saved' },
       sort: sortFigure(paper, figure, { year, held, subjects }),
     })),
   );

@@ -51,10 +51,13 @@ const listKnown = async (
   });
   const dates = await listDocumentDates(
     db,
-    sides.map(({ source }) => source.documentId),
+    [...sides, ...figures.filter(({ issuedOn }) => !issuedOn)].map(({ source }) => source.documentId),
   );
   return [
-    ...figures,
+    ...figures.map((one) => ({
+      ...one,
+      issuedOn: one.issuedOn ?? dates.get(one.source.documentId)?.issuedOn ?? null,
+    })),
     ...typed,
     ...sides.flatMap((one) => {
       const own = dates.get(one.source.documentId);
