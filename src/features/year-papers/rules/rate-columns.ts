@@ -2,6 +2,7 @@
 import { decimal } from '../../../kernel/decimal.ts';
 import { isPartial, senseOf } from '../../../kernel/figures.ts';
 import { hedgeNote, notedSide } from '../../../kernel/hedges.ts';
+import { getPeriod } from '../../../kernel/period.ts';
 import { asTypedFigure } from '../../../kernel/typed-figures.ts';
 import { DEFAULT_EDGES, type Edge, rateWhole } from '../../assessments/rules.ts';
 import { guessIndicatorFields } from '../../readings/rules.ts';
@@ -11,16 +12,26 @@ import { extentIn, type Figure, isPlan, toStated } from './paper.ts';
 import { inUnit } from './same-figure.ts';
 import { type Filed, findOverTyped, findStoredResult } from './stored-result.ts';
 
+/** The year, unless the target is set only for a part of it, such as its last six months. */
+const ratedPeriodOf = ({ plans }: Column, year: number): string => {
+  const parts = plans.filter(({ period }) => {
+    const { kind, year: from } = getPeriod(period);
+    return from === year && kind !== 'year' && kind !== 'span';
+  });
+  return (parts.length === plans.length && parts[0]?.period) || String(year);
+};
+
 /** For parts of the year: the latest of a level, else the longest; as on the scorecard. Null also where a typed result stays. */
 const newestOf = (
   { row, name, unit }: Column,
   figures: readonly Filed[],
   year: number,
+  period: string,
 ): { figure: Filed; isWhole: boolean } | null => {
-  const ofYear = figures.filter((one) => extentIn(one, year) === 'full');
-  const stored = row?.result?.period === String(year) ? row.result : null;
+  const ofPeriod = figures.filter((one) => one.period.code === period);
+  const stored = row?.result?.period === period ? row.result : null;
   const typed = stored && asTypedFigure(stored, unit);
-  const whole = typed ? findOverTyped(ofYear, typed, stored) : findStoredResult(ofYear);
+  const whole = typed ? findOverTyped(ofPeriod, typed, stored) : findStoredResult(ofPeriod);
   if (whole) return { figure: whole, isWhole: true };
   if (typed) return null;
   const isLevel = guessIndicatorFields(name, unit).timeAggregation === 'last';
@@ -62,10 +73,12 @@ export const rateColumn = (
   figures: readonly Filed[],
   { year, edges = DEFAULT_EDGES, isWaiting }: { year: number; edges?: readonly Edge[]; isWaiting: boolean },
 ): YearColumn => {
+  const period = ratedPeriodOf(column, year);
   const newest = newestOf(
     column,
     figures.filter((one) => !isPlan(one)),
     year,
+    period,
   );
   const { id, name, unit, area, targetId, plans, row } = column;
   const isCeiling = senseOf(column.operator, column.direction) === 'down' || undefined;
@@ -81,7 +94,7 @@ export const rateColumn = (
   const reached =
     value ?? inUnit(column.direction === 'down' ? fact.valueMax : fact.valueMin, fact.unit, unit);
   // Once its figures are saved, the page shows what the scorecard has, and so what a draft will state.
-  const isSettled = figures.every((one) => one.isSaved || isPlan(one) || extentIn(one, year) !== 'full');
+  const isSettled = figures.every((one) => one.isSaved || isPlan(one) || one.period.code !== period);
   if (row && saved?.value && saved.period === result.period && isSettled) {
     const isSame = reached !== null && decimal(reached).eq(saved.value);
     return { ...shown, result: isSame ? { ...result, isEstimate: saved.isEstimate } : saved, band: row.band };
