@@ -155,11 +155,14 @@ const startsWithType = (words: string): DocumentType | null => {
   return TYPES.find((type) => folded.startsWith(fold(typeName(type)))) ?? null;
 };
 
+/** The last column "9 tháng" above row 1 is not 9 January. */
+const COLUMN_AND_ROW = /tháng\s*\n\s*\d+$/iu;
+
 /** A date in the first lines, or else one below the text, is usually the date of the document. */
 const firstDay = ({ dates, measures }: Facts): string | null => {
   const day = dates.find(
-    ({ start, cited, closes, iso = '' }) =>
-      (start < 400 || closes) && !cited && /^\d{4}-\d{2}-\d{2}$/.test(iso),
+    ({ start, text, cited, closes, iso = '' }) =>
+      (start < 400 || closes) && !cited && !COLUMN_AND_ROW.test(text) && /^\d{4}-\d{2}-\d{2}$/.test(iso),
   );
   if (!day?.iso) return null;
   const year = day.iso.slice(0, 4);
