@@ -115,3 +115,38 @@ it('leads from a resolution that arrives after a plan to its adoption for the ye
       expect(await link.getAttribute('href')).toContain(pathname);
   });
 });
+
+it('names both resolutions of a year, and an annex that arrives after the adoption', async () => {
+  await app.withPage('vanphong', WIDE, async (page) => {
+    const list = ['Đàn trâu', 'Đàn dê', 'Đàn thỏ', 'Đàn ngựa', 'Đàn vịt'].map(
+      (name) => `- ${name} đạt 9.000 con.`,
+    );
+    const resolution = (number: number, day: string) =>
+      `Số: ${number}-NQ/TU\nBến Tre, ngày ${day}\nNGHỊ QUYẾT\nvề nhiệm vụ năm 2014\nCác chỉ tiêu chủ yếu năm 2014:\n${list.join('\n')}`;
+    const upload = async (...texts: string[]) => {
+      await page.goto('/app/readings?from=year');
+      await page
+        .locator('input[type=file]')
+        .setInputFiles(
+          texts.map((text, i) => ({
+            name: `nq-${i}.txt`,
+            mimeType: 'text/plain',
+            buffer: Buffer.from(text),
+          })),
+        );
+    };
+    await upload(resolution(71, '18 tháng 12 năm 2013'), resolution(82, '24 tháng 7 năm 2014'));
+    const card = page.getByRole('region', { name: 'Năm 2014 có hai nghị quyết' });
+    await card.getByRole('link', { name: 'Mở nghị quyết kia' }).waitFor();
+    expect(await card.innerText()).toMatch(/Sẽ dùng.*82-NQ\/TU.*Không dùng.*71-NQ\/TU/s);
+    await expectUsable(page);
+    await press(page, 'Đã thông qua');
+    await press(page, /^Lưu 5 chỉ tiêu/);
+    await page.getByText('Đã lưu 5 chỉ tiêu').waitFor();
+
+    await upload(
+      'CÁC CHỈ TIÊU NĂM 2014\n(Kèm theo Nghị quyết số 82-NQ/TU ngày 24/7/2014)\nTT\tChỉ tiêu\tĐVT\tKế hoạch năm 2014\n1\tSản lượng muối\tTấn\t700\n2\tDiện tích cói\tHa\t90',
+    );
+    await page.getByText('có 2 chỉ tiêu mà nghị quyết đã thông qua chưa có').waitFor();
+  });
+});
