@@ -1,6 +1,7 @@
 // An officer who leaves the documents of a year half done, and comes back to them and to their draft.
 import { readFile } from 'node:fs/promises';
 import { strFromU8, unzipSync } from 'fflate';
+import { writeXlsx } from 'hucre/xlsx';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { contract as conferences } from '../../src/features/conferences/contract.ts';
@@ -194,5 +195,27 @@ it('asks whether a file with a registered number is a new version, on the page a
     await page.getByText('Tệp này đã được thay bằng bản mới.').waitFor();
     await page.getByRole('link', { name: 'Xem bản mới' }).click();
     await page.getByText('từ tệp ban-2.txt').waitFor();
+  });
+});
+
+it('says on the page of the year that hidden rows of a workbook were not read', async () => {
+  await app.withPage('vanphong', WIDE, async (page) => {
+    const rows = [
+      ['Chỉ tiêu', 'ĐVT', 'Thực hiện năm 2003'],
+      ['Sản lượng lúa', 'tấn', 41200],
+      ['Diện tích trồng rừng', 'ha', 777],
+    ];
+    const book = await writeXlsx({
+      sheets: [{ name: 'Kết quả', rows, rowDefs: new Map([[2, { hidden: true }]]) }],
+    });
+    await page.goto('/app/readings');
+    await page.locator('input[type=file]').setInputFiles({
+      name: 'phu-luc-ket-qua-thuc-hien-cac-chi-tieu.xlsx',
+      mimeType: 'application/octet-stream',
+      buffer: Buffer.from(book),
+    });
+    await page.waitForURL(/readings\/.+/);
+    await page.goto('/app/readings/year?year=2003');
+    await page.getByText(/chi-tieu\.xlsx: Không đọc 1 dòng đang bị ẩn/).waitFor();
   });
 });

@@ -125,15 +125,13 @@ it('names both resolutions of a year, and an annex that arrives after the adopti
       `Số: ${number}-NQ/TU\nBến Tre, ngày ${day}\nNGHỊ QUYẾT\nvề nhiệm vụ năm 2014\nCác chỉ tiêu chủ yếu năm 2014:\n${list.join('\n')}`;
     const upload = async (...texts: string[]) => {
       await page.goto('/app/readings?from=year');
-      await page
-        .locator('input[type=file]')
-        .setInputFiles(
-          texts.map((text, i) => ({
-            name: `nq-${i}.txt`,
-            mimeType: 'text/plain',
-            buffer: Buffer.from(text),
-          })),
-        );
+      await page.locator('input[type=file]').setInputFiles(
+        texts.map((text, i) => ({
+          name: `nq-${i}.txt`,
+          mimeType: 'text/plain',
+          buffer: Buffer.from(text),
+        })),
+      );
     };
     await upload(resolution(71, '18 tháng 12 năm 2013'), resolution(82, '24 tháng 7 năm 2014'));
     const card = page.getByRole('region', { name: 'Năm 2014 có hai nghị quyết' });

@@ -83,6 +83,8 @@ export const YearPaper = z.object({
   unread: z.number().int().optional(),
   /** The file that has them. */
   unreadFileId: Id.optional(),
+  /** Of a document under review: what was left out of its file, or guessed about it. Absent: nothing. */
+  notes: z.array(WordsSchema).optional(),
   cells: z.array(z.object({ column: z.string(), state: z.enum(CELL_STATES), figures: z.array(Stated) })),
   /**
    * Numbers of figures. `other`: results without a target in this year; `waiting`: not saved until a question is

@@ -64,6 +64,7 @@ export type Paper = {
   isWithdrawn?: boolean;
   /** The number of passages that were not read. */
   unread?: number;
+  notes?: Reading['notes'];
   rootUnitId: string;
   text: string;
   figures: Figure[];

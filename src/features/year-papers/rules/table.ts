@@ -70,6 +70,7 @@ export const toLine = (
     ...(paper.savedFrame && { savedFrame: paper.savedFrame }),
     ...(paper.isWithdrawn && { isWithdrawn: true }),
     ...(paper.unread && { unread: paper.unread, unreadFileId: paper.fileId }),
+    ...(paper.notes?.length && { notes: paper.notes }),
     cells,
     counts: {
       targets: count('plan'),

@@ -322,6 +322,7 @@ export const loadPapers = async (
         reading.status === 'saved' &&
         ofDocument.length > 0 &&
         ofDocument.every(({ withdrawnAt }) => withdrawnAt !== null),
+      notes: reading.status === 'draft' ? reading.notes : [],
       unread:
         !version && reading === firstOfText ? listStillUnread({ ...reading, states }, stored).length : 0,
       rootUnitId: root.id,

@@ -17,6 +17,7 @@ import { AdjustmentsCard, DeclinedAdjustments } from './adjustments-card.tsx';
 import { useAdoption } from './adoption-card.tsx';
 import { AmendmentNote } from './amendment-note.tsx';
 import { CountingCard, useCombinedItems } from './counting-card.tsx';
+import { FileNotes } from './file-notes.tsx';
 import { focusQuestion } from './focus-question.ts';
 import { Matrix } from './matrix.tsx';
 import { OverlookedResults } from './overlooked-results.tsx';
@@ -127,6 +128,7 @@ function Year({ data }: { data: YearPapers }) {
         <ErrorBox error={save.error} />
         {save.data && <SavedNote saved={save.data} year={year} />}
         <PublishedNotes year={year} />
+        <FileNotes papers={data.papers} />
         <RivalCard data={data} />
         <LateAnnexNote data={data} />
         {data.resolution?.status === 'draft' && !adoption && !data.rivalResolution && (
