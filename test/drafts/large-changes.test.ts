@@ -19,6 +19,7 @@ it('asks whether both years cover the same territory', async () => {
     'Kim ngạch xuất khẩu đạt 700 triệu USD',
     'Doanh thu du lịch đạt 800 tỷ đồng',
     'Số sản phẩm OCOP được công nhận đạt 6 sản phẩm',
+    'Số vụ tai nạn giao thông không quá 90 vụ',
   ]);
   await acceptAll(
     world,
@@ -30,6 +31,7 @@ it('asks whether both years cover the same territory', async () => {
         'Kim ngạch xuất khẩu|Triệu USD|615|738',
         'Doanh thu du lịch|Tỷ đồng|421|842',
         'Số sản phẩm OCOP được công nhận|Sản phẩm|3|7',
+        'Số vụ tai nạn giao thông|Vụ|160|82',
       ]),
     ]),
   );

@@ -21,6 +21,8 @@ const describeChange = (row: ScorecardRow, result: YearResult | undefined): stri
   if (result?.relations.some(({ type }) => /^(?:yoy_|pct_of_prior|prior_value)/.test(type))) return null;
   const growth = relationsOf(row, result).find(({ relation }) => relation.type === 'yoy_pct')?.relation.value;
   if (growth === undefined || (Number(growth) <= MOST_GROWTH && Number(growth) >= -MOST_FALL)) return null;
+  // Accidents and poor households are meant to fall, and often do so steeply.
+  if (Number(growth) < 0 && row.indicator?.direction === 'down') return null;
   return `“${row.name.vi}” ${Number(growth) > 0 ? 'tăng' : 'giảm'} ${formatDecimal(growth.replace('-', ''))}%`;
 };
 
