@@ -84,7 +84,7 @@ describe('text that is added to a page', () => {
     expect(await read({ texts: [...paragraph(LONG, 120), mark] })).toEqual([LONG]);
   });
 
-  it('is told from a large title', async () => {
+  it('is distinguished from a large title', async () => {
     const title = { x: 85, y: 90, text: 'MÙA RAU', size: 40 };
     expect(await read({ texts: [title, ...paragraph(LONG, 120)] })).toEqual([title.text, LONG]);
   });
